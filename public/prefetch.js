@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Fetches the gate cookie for each host of an application, and then opens the application. The redirects behind the
- * images are described in `app/organisation/sso/src/gate/prefetch.rs`.
+ * images are described in `app/organisation/sso/src/forward_auth/prefetch.rs`.
  */
 
 /** How long an unreachable host may delay the application, in milliseconds. */

@@ -32,9 +32,9 @@ use postern_self_service::{Accounts, Reports};
 use postern_sign_in::SignIn;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_sign_in::factors::hotp::HotpService;
+use postern_sign_in::factors::passkey::PasskeyService;
 use postern_sign_in::factors::recovery::RecoveryCodeService;
 use postern_sign_in::factors::totp::TotpService;
-use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_walkthrough::devices::DemoDevices;
 use postern_web::session::{Notes, Submissions};
 
@@ -52,7 +52,7 @@ pub struct Services {
     pub email_codes: EmailCodes,
     pub totp: TotpService,
     pub hotp: HotpService,
-    pub security_keys: SecurityKeys,
+    pub passkeys: PasskeyService,
     pub recovery_codes: RecoveryCodeService,
     pub sign_in: SignIn,
     pub accounts: Accounts,
@@ -143,7 +143,7 @@ impl Services {
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(&identity),
             hotp: HotpService::new(&identity),
-            security_keys: SecurityKeys::new(&identity),
+            passkeys: PasskeyService::new(&identity),
             recovery_codes: RecoveryCodeService::new(&identity),
             sign_in: SignIn::new(
                 identity.clone(),

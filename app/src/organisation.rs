@@ -14,7 +14,7 @@ use postern_identity::hardware_tokens::HardwareTokens;
 use postern_management::Management;
 use postern_sample_company::{SampleCompany, UseCases};
 use postern_setup::Setup;
-use postern_sso::gate::Gate;
+use postern_sso::forward_auth::ForwardAuth;
 use postern_sso::oidc::Provider;
 use postern_sso::radius::Radius;
 
@@ -22,7 +22,7 @@ use crate::Services;
 
 /// The services that only an organisation needs.
 pub struct Organisation {
-    pub gate: Gate,
+    pub forward_auth: ForwardAuth,
     pub oidc: Provider,
     pub radius: Radius,
     /// Is off until the server [connects](DirectorySync::connect) a directory.
@@ -50,7 +50,7 @@ impl Organisation {
         let directory = DirectorySync::new(identity.backend.clone());
 
         Self {
-            gate: Gate::new(identity, registry.clone(), monitor.clone()),
+            forward_auth: ForwardAuth::new(identity, registry.clone(), monitor.clone()),
             oidc: oidc.clone(),
             radius: Radius::new(identity, registry.clone(), monitor.clone()),
             management: Management::new(admin.clone(), oidc.clone(), directory.clone(), HardwareTokens::new(identity)),
@@ -83,7 +83,7 @@ fn sample_company(
             sign_in: services.sign_in,
             totp: services.totp,
             hardware_tokens: services.hardware_tokens,
-            security_keys: services.security_keys,
+            passkeys: services.passkeys,
             provider: services.organisation.oidc,
             monitor: services.monitor,
             upkeep: services.upkeep,

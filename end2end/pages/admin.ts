@@ -29,7 +29,7 @@ export class Admin extends BasePage {
     return this.page.locator("#secret");
   }
 
-  /** The fingerprint of a key that awaits approval. */
+  /** The approval code of a passkey that waits for approval. */
   get keyFingerprint() {
     return this.page.locator("main dd code");
   }

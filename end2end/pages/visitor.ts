@@ -22,7 +22,7 @@ import { Phone } from "./phone.ts";
 import { QuorumRequest, Quorum } from "./quorum.ts";
 import { RecoveryCodes } from "./recovery-codes.ts";
 import { Results } from "./results.ts";
-import { SecurityKeys } from "./security-keys.ts";
+import { Passkeys } from "./passkeys.ts";
 import { SetupPage } from "./setup.ts";
 import { SignIn } from "./sign-in.ts";
 import { Totp } from "./totp.ts";
@@ -38,7 +38,7 @@ export class Visitor {
   readonly emailCode: EmailCode;
   readonly totp: Totp;
   readonly hotp: Hotp;
-  readonly securityKeys: SecurityKeys;
+  readonly passkeys: Passkeys;
   readonly outbox: Outbox;
   readonly phone: Phone;
 
@@ -84,7 +84,7 @@ export class Visitor {
     this.emailCode = new EmailCode(page, monitor);
     this.totp = new Totp(page, monitor);
     this.hotp = new Hotp(page, monitor);
-    this.securityKeys = new SecurityKeys(page, monitor);
+    this.passkeys = new Passkeys(page, monitor);
     this.outbox = new Outbox(page, monitor);
     this.phone = new Phone(page, monitor);
     this.signIn = new SignIn(page, monitor);

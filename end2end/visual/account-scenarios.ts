@@ -71,7 +71,7 @@ export const accountScenarios: Record<string, Scenario> = {
   },
 
   async "second factor"(visitor, checkpoint) {
-    const { account, addMethod, recoveryCodes, signIn, securityKeys: keys, page } = visitor;
+    const { account, addMethod, recoveryCodes, signIn, passkeys: keys, page } = visitor;
     await SecurityKey.plugIn(page);
     await visitor.signInByEmail("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
     const app = await visitor.enrolTotp();
@@ -197,8 +197,8 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("keep-nothing");
     await SecurityKey.plugIn(page);
     await visitor.enrolTotp();
-    await visitor.securityKeys.open();
-    await visitor.securityKeys.register("Blue key");
+    await visitor.passkeys.open();
+    await visitor.passkeys.register("Blue key");
     await totp.open();
     await overview.open();
     await checkpoint("overview-keep");

@@ -178,7 +178,7 @@ export const companyScenarios: Record<string, CompanyScenario> = {
     await account.followLink("Add a method");
     await checkpoint(page, "add-method-needs-approval");
     await bruno.addNewKey(KINDS["this device"]);
-    await expect(page.locator(".fingerprint")).toBeVisible();
+    await expect(page.locator(".approval-code")).toBeVisible();
     await checkpoint(page, "lost-device-needs-approval");
   },
 };

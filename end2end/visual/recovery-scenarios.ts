@@ -49,7 +49,7 @@ export const reportedFirstKey: Scenario = async (visitor, checkpoint, portal) =>
   await account.show("Security");
   await expect(page.locator("#suspended :is(code, .item-actions)")).toHaveCount(0);
   await checkpoint("security-first-key-suspended");
-  await submit(visitor, "/forms/account/fingerprint");
+  await submit(visitor, "/forms/account/approval-code");
   const approvalCode = await page.locator("#suspended code").innerText();
   await checkpoint("security-first-key-code");
 
@@ -184,16 +184,16 @@ export const keyApproval: Scenario = async (visitor, checkpoint, portal) => {
   await SecurityKey.plugIn(page);
   await visitor.addKey();
   await account.show("Security");
-  const fingerprint = await page.locator("#factors code").innerText();
+  const approvalCode = await page.locator("#factors code").innerText();
   await checkpoint("security-unapproved-key");
-  await page.locator("input[name=fingerprint]").fill(fingerprint);
+  await page.locator("input[name=approval_code]").fill(approvalCode);
   await submit(visitor, "/forms/account/approve-key");
   await expect(page).toHaveURL("/step-up");
   await checkpoint("step-up-approved-key");
-  portal.accounts("approve-key", ADA, fingerprint);
+  portal.accounts("approve-key", ADA, approvalCode);
   await account.open();
   await account.show("Security");
-  await expect(page.locator("input[name=fingerprint]")).toHaveCount(0);
+  await expect(page.locator("input[name=approval_code]")).toHaveCount(0);
 };
 
 export const addressRestore: Scenario = async (visitor, checkpoint, portal) => {

@@ -129,7 +129,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("totp-throttled");
   },
 
-  async "security key"({ securityKeys: keys, page }, checkpoint) {
+  async "security key"({ passkeys: keys, page }, checkpoint) {
     await keys.open();
     await checkpoint("keys-empty");
     const stranger = await SecurityKey.plugIn(page, { hasUserVerification: true, isUserVerified: false });
@@ -229,7 +229,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("hotp-paired-throttled-later");
   },
 
-  async "security key lockout"({ securityKeys: keys, page }, checkpoint) {
+  async "security key lockout"({ passkeys: keys, page }, checkpoint) {
     const key = await SecurityKey.plugIn(page);
     await keys.open();
     await keys.register("Blue key");
@@ -242,7 +242,7 @@ export const visitScenarios: Record<string, Scenario> = {
   },
 
   async "completed walkthrough"(visitor, checkpoint) {
-    const { overview, results, totp, hotp, securityKeys: keys, page } = visitor;
+    const { overview, results, totp, hotp, passkeys: keys, page } = visitor;
     await SecurityKey.plugIn(page);
     await visitor.confirmAddress();
     await totp.open();

@@ -16,9 +16,9 @@ use postern_organisation::ldap::{LdapReader, ReadLimits};
 use postern_organisation::radius;
 use postern_organisation::tasks::{applications, directory, logout};
 use postern_sample_company::CompanyPages;
-use postern_sso::gate::api::ForwardAuth;
+use postern_sso::forward_auth::api::ForwardAuthState;
 use postern_sso::radius::REQUESTS_METRIC;
-use postern_sso::{gate, icons, oidc};
+use postern_sso::{forward_auth, icons, oidc};
 use postern_tasks::Tasks;
 use postern_web::api::ApiRouter;
 use postern_web::ui::{Site, SiteOrganisation};
@@ -105,20 +105,23 @@ pub(crate) fn site(services: &Services) -> Option<SiteOrganisation> {
 pub(crate) fn pages(services: &Services, process: &Arc<dyn Process>) -> Router {
     let organisation = &services.organisation;
     Router::new()
-        .merge(gate::pages(organisation.gate.clone()))
+        .merge(forward_auth::pages(organisation.forward_auth.clone()))
         .merge(oidc::pages(organisation.oidc.clone()))
         .merge(postern_sso::radius::pages(organisation.radius.clone(), services.accounts.clone()))
-        .merge(postern_console::pages(&organisation.management, services.security_keys.clone(), Arc::clone(process)))
+        .merge(postern_console::pages(&organisation.management, services.passkeys.clone(), Arc::clone(process)))
         .merge(postern_setup::pages(organisation.setup.clone(), Arc::clone(process)))
 }
 
 /// Returns the routes of forward auth, OpenID Connect, the applications' icons and the admin API.
 pub(crate) fn api(services: &Services, process: &Arc<dyn Process>, site: &Site, proxies: &Proxies) -> ApiRouter<Site> {
     let organisation = &services.organisation;
-    let forward_auth =
-        ForwardAuth { gate: organisation.gate.clone(), site: site.clone(), proxies: Box::new(proxies.clone()) };
+    let forward_auth = ForwardAuthState {
+        forward_auth: organisation.forward_auth.clone(),
+        site: site.clone(),
+        proxies: Box::new(proxies.clone()),
+    };
 
-    gate::api::routes()
+    forward_auth::api::routes()
         .with_state(Arc::new(forward_auth))
         .merge(oidc::api_routes(organisation.oidc.clone()))
         .merge(icons::routes(services.applications.clone(), site.clone()))

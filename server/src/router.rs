@@ -84,7 +84,7 @@ fn api(dependencies: &RouterConfig<'_>) -> ApiRouter<Site> {
 
     factors
         .api(&services.identity)
-        .merge(postern_sign_in::api_routes(services.security_keys.clone()))
+        .merge(postern_sign_in::api_routes(services.passkeys.clone()))
         .merge(postern_self_service::api_routes(&services.accounts))
         .merge(unless_off(features.mfa_api, postern_mfa_api::api_routes(mfa_api(config, services))))
         .merge(unless_off(features.quorum, postern_quorum::api_routes(quorum(config, services), streams.clone())))

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use postern_core::engine::Result;
-use postern_core::factor::security_key::RegistrationResponse;
-use postern_core::factor::{hotp, recovery_codes, security_key, totp};
+use postern_core::factor::passkey::RegistrationResponse;
+use postern_core::factor::{hotp, passkey, recovery_codes, totp};
 use postern_core::model::{AccountContext, DeviceHandle, Email, FactorId, FactorKind, Refusal, Timestamp};
 use postern_identity::email::{CodeForm, ReportEffects};
 use postern_identity::factor_method::FactorAnswer;
@@ -254,23 +254,23 @@ impl Visitor {
 
     /// Returns a WebAuthn assertion for the pending sign-in.
     pub async fn key_assertion(&self, key: &mut Authenticator) -> FactorAnswer {
-        let options = self.app.portal.security_keys.begin_sign_in_authentication(&self.context).await.done();
+        let options = self.app.portal.passkeys.begin_sign_in_authentication(&self.context).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         assertion(key, &options)
     }
 
     pub async fn step_up_with(&self, key: &mut Authenticator) {
-        let options = self.app.portal.security_keys.begin_authentication(&self.context).await.done();
+        let options = self.app.portal.passkeys.begin_authentication(&self.context).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         self.app.portal.sign_in.step_up(&self.context, &assertion(key, &options)).await.done();
     }
 
     pub async fn try_register(&self, key: &mut Authenticator) -> Result<FactorId> {
-        let options = self.app.portal.security_keys.begin_registration(&self.context, None).await?;
+        let options = self.app.portal.passkeys.begin_registration(&self.context, None).await?;
         let options = serde_json::to_value(options).expect("JSON");
         let answer = key.create(&options, ORIGIN, |_| {}).to_string();
         let answer = RegistrationResponse::parse(&answer).map_err(Refusal::BadRegistration)?;
-        Ok(self.app.portal.security_keys.finish_registration(&self.context, &answer, None).await?.id)
+        Ok(self.app.portal.passkeys.finish_registration(&self.context, &answer, None).await?.id)
     }
 
     pub async fn register(&self, key: &mut Authenticator) -> FactorId {
@@ -316,5 +316,5 @@ impl Visitor {
 }
 
 fn assertion(key: &mut Authenticator, options: &serde_json::Value) -> FactorAnswer {
-    FactorAnswer::new(security_key::KIND, key.get(options, ORIGIN, |_| {}).to_string())
+    FactorAnswer::new(passkey::KIND, key.get(options, ORIGIN, |_| {}).to_string())
 }

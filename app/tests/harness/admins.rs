@@ -3,7 +3,7 @@
 use postern_admin::AdminRefusal;
 use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::Result;
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{FactorId, Refusal, Role};
 use postern_identity::sessions::CompletedSignIn;
 use postern_management::Authorizer;
@@ -78,6 +78,6 @@ impl Visitor {
 
     pub async fn approval_code(&self, id: FactorId) -> String {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
-        state.enrolled().find(|factor| factor.id == id).and_then(security_key::approval_code).expect("a key")
+        state.enrolled().find(|factor| factor.id == id).and_then(passkey::approval_code).expect("a key")
     }
 }

@@ -85,7 +85,7 @@ impl Pages {
         let router = postern_sign_in::pages(portal.sign_in.clone(), &catalog)
             .merge(postern_console::pages(
                 &portal.organisation.management,
-                portal.security_keys.clone(),
+                portal.passkeys.clone(),
                 Arc::new(HealthyProcess),
             ))
             .route_layer(from_fn_with_state((site, catalog), page_context));

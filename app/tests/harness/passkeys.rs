@@ -1,9 +1,9 @@
 //! Signing in with only a passkey.
 
 use postern_core::engine::Result;
-use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::passkey::AuthenticationResponse;
 use postern_identity::sessions::CompletedSignIn;
-use postern_sign_in::factors::webauthn::PasskeyDetails;
+use postern_sign_in::factors::passkey::PasskeyDetails;
 use postern_testing::{AssertionDraft, Authenticator};
 
 use crate::harness::{ORIGIN, ResultExt, Visitor};
@@ -14,7 +14,7 @@ impl Visitor {
         key: &mut Authenticator,
         change: impl FnOnce(&mut AssertionDraft),
     ) -> AuthenticationResponse {
-        let options = self.app.portal.security_keys.begin_passkey_sign_in(&self.context).await.done();
+        let options = self.app.portal.passkeys.begin_passkey_sign_in(&self.context).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         assert_eq!(options["publicKey"]["allowCredentials"], serde_json::json!([]));
         assert_eq!(options["publicKey"]["userVerification"], "required");
@@ -24,7 +24,7 @@ impl Visitor {
     pub async fn submit_passkey(&self, assertion: &AuthenticationResponse) -> Result<CompletedSignIn> {
         self.app
             .portal
-            .security_keys
+            .passkeys
             .sign_in_with_passkey(&self.context, assertion, None)
             .await
             .map(|(_, signed_in)| signed_in)
@@ -37,6 +37,6 @@ impl Visitor {
 
     pub async fn passkeys(&self) -> PasskeyDetails {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
-        self.app.portal.security_keys.passkey_details(&state).expect("readable keys").expect("an account")
+        self.app.portal.passkeys.passkey_details(&state).expect("readable keys").expect("an account")
     }
 }

@@ -134,7 +134,7 @@ test(
     await page.setViewportSize({ width: 1280, height: 800 });
     await expect(account.factors).toHaveCount(3);
     await expect(account.devices).toHaveText([/This device.*Payroll/, /iPhone.*Expenses/, /Thunderbird/]);
-    await expect(account.factor("iCloud Keychain").locator(".fingerprint")).toBeVisible();
+    await expect(account.factor("iCloud Keychain").locator(".approval-code")).toBeVisible();
     const { height } = record({ height: await page.evaluate(() => document.documentElement.scrollHeight) });
     expect(height).toBeLessThanOrEqual(1_300);
   },
@@ -262,7 +262,7 @@ test(
     await account.followLink("Add a method");
     await bruno.addNewKey(KINDS["this device"]);
     await expect(page.locator("#add")).toContainText("is waiting for approval. Contact it@example.org");
-    const fingerprint = await page.locator("#add .fingerprint").innerText();
+    const approvalCode = await page.locator("#add .approval-code").innerText();
     await bruno.use("Wiki");
 
     const { factors } = portal.accounts("show", BRUNO.address) as unknown as {
@@ -271,7 +271,7 @@ test(
     portal.accounts("remove-factor", BRUNO.address, factors.find(({ name }) => name === "Security key")?.id ?? "");
     await bruno.visit("Payroll");
     await account.expectHeading("Payroll needs a passkey");
-    portal.accounts("approve-key", BRUNO.address, fingerprint);
+    portal.accounts("approve-key", BRUNO.address, approvalCode);
     await page.context().clearCookies();
     await bruno.visit("Payroll");
     await signIn.passkey.click();

@@ -8,7 +8,7 @@ import { ADA } from "../../pages/visitor.ts";
 test.use({ mailDelivery: "mail server" });
 
 test("saving all methods in minute 55, on one page, none lost", async ({ visitor, mail, portal }) => {
-  const { overview, saveToAccount, account, signIn, securityKeys: keys, page } = visitor;
+  const { overview, saveToAccount, account, signIn, passkeys: keys, page } = visitor;
   await SecurityKey.plugIn(page);
   await visitor.confirmAddress();
   const app = await visitor.enrolTotp();

@@ -10,7 +10,7 @@ test.use({ launchOptions: windowed });
 test(
   "security key is registered as a passkey by default; one without a PIN requires opting out",
   { tag: "@slow" },
-  async ({ visitor: { securityKeys: keys, page } }) => {
+  async ({ visitor: { passkeys: keys, page } }) => {
     const capable = await SecurityKey.plugIn(page, {
       hasResidentKey: true,
       hasUserVerification: true,

@@ -8,7 +8,7 @@ for (const [keyType, kind] of Object.entries(KINDS)) {
   test(
     `${keyType} registers and verifies repeatedly`,
     { tag: "@slow" },
-    async ({ visitor: { securityKeys: keys, page } }) => {
+    async ({ visitor: { passkeys: keys, page } }) => {
       await SecurityKey.plugIn(page, kind);
 
       await keys.open();
@@ -39,7 +39,7 @@ test(
   "security key verification gives assurance level 3 and rotates the session id",
   { tag: "@slow" },
   async ({ visitor, newVisitor }) => {
-    const { securityKeys: keys, overview, page } = visitor;
+    const { passkeys: keys, overview, page } = visitor;
     await visitor.confirmAddress();
     await SecurityKey.plugIn(page);
     await keys.open();
@@ -61,7 +61,7 @@ test(
 test(
   "failed user verification shows an error, and the next attempt succeeds",
   { tag: "@slow" },
-  async ({ visitor: { securityKeys: keys, page } }) => {
+  async ({ visitor: { passkeys: keys, page } }) => {
     const first = await SecurityKey.plugIn(page, KINDS["a USB key with a PIN"]);
     await keys.open();
     await keys.register();
@@ -80,23 +80,19 @@ test(
   },
 );
 
-test(
-  "registering the same key twice is rejected",
-  { tag: "@slow" },
-  async ({ visitor: { securityKeys: keys, page } }) => {
-    await SecurityKey.plugIn(page);
-    await keys.open();
-    await keys.register();
-    await keys.attemptRegistration();
-    await keys.expectMessage(texts.alreadyRegistered);
-    await expect(keys.keys).toHaveCount(1);
-  },
-);
+test("registering the same key twice is rejected", { tag: "@slow" }, async ({ visitor: { passkeys: keys, page } }) => {
+  await SecurityKey.plugIn(page);
+  await keys.open();
+  await keys.register();
+  await keys.attemptRegistration();
+  await keys.expectMessage(texts.alreadyRegistered);
+  await expect(keys.keys).toHaveCount(1);
+});
 
 test(
   "keys can be renamed, removed and registered again",
   { tag: "@slow" },
-  async ({ visitor: { securityKeys: keys, page } }) => {
+  async ({ visitor: { passkeys: keys, page } }) => {
     const first = await SecurityKey.plugIn(page);
     await keys.open();
     await keys.register("First");
@@ -129,7 +125,7 @@ test(
 test(
   "truncated options response shows an error, and the next attempt succeeds",
   { tag: "@slow" },
-  async ({ visitor: { securityKeys: keys, page } }) => {
+  async ({ visitor: { passkeys: keys, page } }) => {
     await SecurityKey.plugIn(page);
     await keys.open();
     await page.route("**/api/v1/security-keys/*", async (route) =>
@@ -148,7 +144,7 @@ test(
 test(
   "browser without WebAuthn shows a notice and no register button",
   { tag: "@slow" },
-  async ({ visitor: { securityKeys: keys, page } }) => {
+  async ({ visitor: { passkeys: keys, page } }) => {
     await page.addInitScript(() => Reflect.deleteProperty(window, "PublicKeyCredential"));
     await keys.open();
     await keys.expectMessage("This browser can’t use your passkey.", "Use the demo key instead.");
@@ -162,7 +158,7 @@ test.describe("without scripts", () => {
   test(
     "page explains that it needs JavaScript and offers the demo key",
     { tag: "@slow" },
-    async ({ visitor: { securityKeys: keys, page } }) => {
+    async ({ visitor: { passkeys: keys, page } }) => {
       await keys.open();
       await keys.expectMessage(texts.noScripts, texts.othersWithoutScripts);
       await expect(page.getByRole("button", { name: "Create a passkey" })).toHaveCount(0);

@@ -10,13 +10,13 @@ test.describe("without scripts", () => {
     "three factors are verified on their own pages, and the security key can be skipped",
     { tag: "@slow" },
     async ({ visitor }) => {
-      const { overview, results, securityKeys, page } = visitor;
+      const { overview, results, passkeys, page } = visitor;
       await overview.open();
       await expect(page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
       await overview.expectNotBegun();
 
       await clickThrough(visitor, CODE_CLICKS);
-      await securityKeys.followLink("Skip and see your results");
+      await passkeys.followLink("Skip and see your results");
       await results.expectHeading("You tried 3 of 4 sign-in methods");
       await overview.open();
       await expect(overview.method("Passkey")).toContainText("Next step");

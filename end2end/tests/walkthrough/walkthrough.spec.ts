@@ -156,7 +156,7 @@ test.describe("outside the demo", () => {
     "walkthrough with SMTP, scanned QR codes and a U2F key ends on the demo's table",
     { tag: "@both-stores" },
     async ({ visitor, mail, portal }) => {
-      const { overview, emailCode, totp, hotp, securityKeys: keys, results, page } = visitor;
+      const { overview, emailCode, totp, hotp, passkeys: keys, results, page } = visitor;
       await SecurityKey.plugIn(page, { protocol: "u2f" });
       await overview.open();
       await expect(page.getByRole("complementary", { name: "Demo" })).toHaveCount(0);

@@ -24,7 +24,7 @@ async function pressInVain(page: Page, name: string, method: "create" | "get") {
 test(
   "a second press replaces a passkey request that is never answered",
   { tag: "@slow" },
-  async ({ visitor: { securityKeys: keys, page } }) => {
+  async ({ visitor: { passkeys: keys, page } }) => {
     await SecurityKey.plugIn(page);
     await keys.open();
 

@@ -65,7 +65,7 @@ export const personScenarios: Record<string, ConsoleScenario> = {
     await admin.submit("person/end-date", { end_date: "2001-01-01" });
     await checkpoint("console-person-end-date-refused");
     await admin.go(`/people/person/approve-key?id=amir@example.org`);
-    await admin.submit("person/approve-key", { fingerprint: "1A2B-3C4D" });
+    await admin.submit("person/approve-key", { approval_code: "1A2B-3C4D" });
     await checkpoint("console-person-key-refused");
   },
 };

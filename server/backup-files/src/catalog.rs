@@ -14,7 +14,7 @@ use super::journal::{JournalFile, JournalReader, list_journals};
 
 /// The files in a backup directory. Nothing in it is verified.
 #[derive(Debug, Default)]
-pub struct Catalog {
+pub struct BackupCatalog {
     /// Newest first.
     pub(crate) backups: Vec<Backup>,
     pub(crate) journals: Vec<JournalFile>,
@@ -33,7 +33,7 @@ pub struct Branch {
     pub backups: Vec<Backup>,
 }
 
-impl Catalog {
+impl BackupCatalog {
     /// Reads only the headers of the backups in `dir`.
     ///
     /// # Errors
@@ -206,7 +206,7 @@ fn distance(history: &History, point: Point) -> Option<usize> {
 
 /// Returns the highest number of a backup in `dir`, or 0 if none can be read.
 pub fn highest_number(dir: &Path) -> u64 {
-    Catalog::of_backups(dir).unwrap_or_default().highest_number()
+    BackupCatalog::of_backups(dir).unwrap_or_default().highest_number()
 }
 
 fn sort_newest_first(backups: &mut [Backup]) {

@@ -19,7 +19,7 @@ use url::Url;
 
 use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
-use super::catalog::Catalog;
+use super::catalog::BackupCatalog;
 use super::files::{
     create_dir_for_service, first_commit_in_name, is_journal, is_named_after, is_same_lineage, number_in_name,
 };
@@ -58,7 +58,7 @@ pub struct BackupDirectory {
 
 impl BackupDirectory {
     /// Marks the store if the files have changes that it lacks. Returns whether it is marked for any loss.
-    pub async fn mark_loss(&self, catalog: &Catalog) -> io::Result<bool> {
+    pub async fn mark_loss(&self, catalog: &BackupCatalog) -> io::Result<bool> {
         let reported = self.maintenance.reported_loss().await.map_err(io::Error::other)?;
         if reported.as_ref().is_some_and(|text| text != EMPTIED_ADVICE) {
             return Ok(true);
@@ -77,7 +77,12 @@ impl BackupDirectory {
 
     /// Like [`Self::mark_loss`], for the files in a bucket that are not yet in `compared`. A loss replaces an earlier
     /// verdict, because the bucket has the files of all instances. Returns its highest backup number, or 0.
-    pub async fn mark_loss_in(&self, url: &Url, catalog: &Catalog, compared: &mut Listing) -> Result<u64, BucketError> {
+    pub async fn mark_loss_in(
+        &self,
+        url: &Url,
+        catalog: &BackupCatalog,
+        compared: &mut Listing,
+    ) -> Result<u64, BucketError> {
         let bucket = Bucket::open(url)?;
         let remote = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
         let history = self.history().await?;
@@ -118,7 +123,7 @@ impl BackupDirectory {
     pub(super) fn missing_journals<'a>(
         &self,
         remote: &'a Listing,
-        local: &Catalog,
+        local: &BackupCatalog,
         history: &History,
         has_own_backup: bool,
     ) -> Vec<&'a String> {
@@ -173,7 +178,7 @@ impl BackupDirectory {
     /// # Errors
     ///
     /// Fails if the directory cannot be read, which the schedule reports.
-    pub async fn catalog(&self) -> io::Result<Catalog> {
+    pub async fn catalog(&self) -> io::Result<BackupCatalog> {
         read_catalog(&self.path, self.maintenance.backup_sealer()).await
     }
 
@@ -182,7 +187,7 @@ impl BackupDirectory {
     /// # Errors
     ///
     /// Fails if the directory cannot be read.
-    pub async fn partition_files(&self) -> io::Result<(Catalog, Vec<PathBuf>)> {
+    pub async fn partition_files(&self) -> io::Result<(BackupCatalog, Vec<PathBuf>)> {
         let mut catalog = self.catalog().await?;
         let history = self.history().await?;
 
@@ -253,7 +258,8 @@ fn is_locked(path: &Path) -> bool {
     File::open(path).is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
 }
 
-async fn read_catalog(dir: &Path, sealer: BackupSealer) -> io::Result<Catalog> {
+async fn read_catalog(dir: &Path, sealer: BackupSealer) -> io::Result<BackupCatalog> {
     let dir = dir.to_owned();
-    spawn_blocking(move || if dir.exists() { Catalog::read(&dir, &sealer) } else { Ok(Catalog::default()) }).await?
+    spawn_blocking(move || if dir.exists() { BackupCatalog::read(&dir, &sealer) } else { Ok(BackupCatalog::default()) })
+        .await?
 }

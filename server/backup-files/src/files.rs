@@ -237,7 +237,7 @@ pub(super) fn remove_old_partial_files(dir: &Path) -> io::Result<()> {
     paths.filter(|path| age(path).is_some_and(|age| age > PARTIAL_FILE_TTL)).try_for_each(std::fs::remove_file)
 }
 
-/// Returns the backup files in a directory, sorted by name. [`Catalog`](crate::Catalog) knows their order.
+/// Returns the backup files in a directory, sorted by name. [`BackupCatalog`](crate::BackupCatalog) knows their order.
 ///
 /// # Errors
 ///

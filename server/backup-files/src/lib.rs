@@ -27,7 +27,7 @@ mod schedule;
 
 pub use backup::Backup;
 pub use bucket::{Bucket, BucketError, Listing};
-pub use catalog::{Branch, Catalog, highest_number};
+pub use catalog::{BackupCatalog, Branch, highest_number};
 pub use directory::{BackupDirectory, find_later_changes};
 pub use export::{BackupSource, Contents, Export, VaultReader, write_file};
 pub use files::{BackupFile, is_journal, is_same_lineage, list_backups, parent_dir};

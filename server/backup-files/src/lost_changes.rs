@@ -12,7 +12,7 @@ use url::Url;
 
 use super::backup::Backup;
 use super::bucket::{Bucket, BucketError};
-use super::catalog::Catalog;
+use super::catalog::BackupCatalog;
 use super::directory::{BackupDirectory, LIST_TIMEOUT, MAX_DOWNLOADS};
 use super::files::{is_journal, is_named_after};
 use super::format::FormatError;
@@ -53,7 +53,7 @@ impl BackupDirectory {
     async fn list_remote_files(
         &self,
         url: &Url,
-        catalog: &Catalog,
+        catalog: &BackupCatalog,
         history: &History,
     ) -> Result<(Bucket, Vec<String>), BucketError> {
         let bucket = Bucket::open(url)?;

@@ -5,7 +5,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Content, LoadedRecord, LogEntry, Revision, StoreError};
 use postern_store::Change;
 
-use super::catalog::Catalog;
+use super::catalog::BackupCatalog;
 use super::format::{FormatError, Header};
 use super::journal::{Entry, JournalReader, journals_after};
 
@@ -14,7 +14,7 @@ pub type VerifyHash<'a> = &'a dyn Fn(&[u8; 32], &[u8]) -> bool;
 
 /// The journal that continues a backup in one history.
 pub struct Replay<'a> {
-    pub catalog: &'a Catalog,
+    pub catalog: &'a BackupCatalog,
     pub history: &'a History,
     pub backup: &'a Header,
     pub verify_hash: VerifyHash<'a>,
@@ -196,7 +196,7 @@ mod tests {
 
     /// Replays on day 100, and returns the last commit and the time.
     fn replay(dir: &Path, backup: &Header, until: Option<i64>) -> Result<(u64, Timestamp), ReplayError> {
-        let catalog = &Catalog::read(dir, &sealer()).expect("a directory");
+        let catalog = &BackupCatalog::read(dir, &sealer()).expect("a directory");
         let replay = Replay { catalog, history: &History::default(), backup, verify_hash: &|_, _| true };
         let outcome = replay.apply(&values(), until.map(day), day(100))?;
         outcome.error.map_or(Ok((outcome.position.expect("a journal"), outcome.as_of)), Err)
@@ -251,8 +251,12 @@ mod tests {
         }
 
         let backup = &Header::sample(1, None, 0);
-        let replay =
-            Replay { catalog: &Catalog::default(), history: &History::default(), backup, verify_hash: &|_, _| true };
+        let replay = Replay {
+            catalog: &BackupCatalog::default(),
+            history: &History::default(),
+            backup,
+            verify_hash: &|_, _| true,
+        };
         replay.apply(&values, None, day(0)).expect("a database");
 
         let keys: Vec<_> = values.select(|_| true).flatten().map(|value| value.key).collect();

@@ -9,7 +9,7 @@ use postern_core::port::Key;
 use postern_platform::files::remove_if_exists;
 
 use super::backup::Backup;
-use super::catalog::Catalog;
+use super::catalog::BackupCatalog;
 use super::files::{is_same_lineage, is_scheduled};
 use super::format::Header;
 use super::journal::{JournalFile, journals_after, last_gap};
@@ -29,11 +29,11 @@ const TIMES: [TimeOf; 2] = [
 /// Deletes those of a store's `ancestors` that neither the retention policy nor a repair needs, except for backups that
 /// a person made or renamed. `verify` returns the damaged records of a backup, or `None` if the file cannot be read.
 pub(super) fn prune(
-    ancestors: &Catalog,
+    ancestors: &BackupCatalog,
     settings: &BackupSettings,
     verify: impl Fn(&Backup) -> Option<BTreeSet<Key>>,
 ) -> io::Result<()> {
-    let Catalog { backups, journals, .. } = ancestors;
+    let BackupCatalog { backups, journals, .. } = ancestors;
     let mut kept = last_intact(backups, &verify);
     for period in TIMES.into_iter().flat_map(|time_of| recent_periods(backups, settings, time_of)) {
         // A replay cannot tell that a whole lineage is missing, so each has its own limit.
@@ -159,7 +159,7 @@ mod tests {
         let journals = list_journals(dir.path(), &sealer()).expect("a directory");
         let interval = std::time::Duration::from_hours(24);
         let settings = BackupSettings { dir: dir.path().to_owned(), interval, retention, bucket: None };
-        prune(&Catalog { backups: backups.clone(), journals, unreadable: Vec::new() }, &settings, verify)
+        prune(&BackupCatalog { backups: backups.clone(), journals, unreadable: Vec::new() }, &settings, verify)
             .expect("a directory");
 
         std::fs::remove_file(foreign).expect("the journal of another portal is left");
@@ -204,7 +204,7 @@ mod tests {
     /// the numbers of the backups that pruning leaves.
     fn remaining_after_gaps(gaps: &[u64]) -> Vec<u64> {
         let dir = tempfile::tempdir().expect("a directory");
-        let catalog = || Catalog::read(dir.path(), &sealer()).expect("a directory");
+        let catalog = || BackupCatalog::read(dir.path(), &sealer()).expect("a directory");
         let interval = std::time::Duration::from_hours(24);
         let retention = Retention { newest: 1, weeks: 0, months: 0 };
         let settings = BackupSettings { dir: dir.path().to_owned(), interval, retention, bucket: None };

@@ -21,7 +21,7 @@ use url::Url;
 
 use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
-use super::catalog::Catalog;
+use super::catalog::BackupCatalog;
 use super::directory::BackupDirectory;
 use super::export::{BackupSource, write_file};
 use super::files::{BackupFile, remove_old_partial_files};
@@ -75,7 +75,9 @@ impl BackupSchedule {
                 let listed = directory.catalog().await;
                 let highest_uploaded = match &settings.bucket {
                     Some(url) => {
-                        directory.mark_loss_in(url, listed.as_ref().unwrap_or(&Catalog::default()), &mut compared).await
+                        directory
+                            .mark_loss_in(url, listed.as_ref().unwrap_or(&BackupCatalog::default()), &mut compared)
+                            .await
                     }
                     None => Ok(0),
                 };
@@ -113,7 +115,7 @@ impl BackupSchedule {
         &self,
         settings: &BackupSettings,
         directory: &BackupDirectory,
-        catalog: &Catalog,
+        catalog: &BackupCatalog,
         after: u64,
         verified: &mut Option<PathBuf>,
     ) -> io::Result<Duration> {
@@ -171,7 +173,7 @@ impl BackupSchedule {
     async fn time_until_due(
         &self,
         settings: &BackupSettings,
-        catalog: &Catalog,
+        catalog: &BackupCatalog,
         verified: &mut Option<PathBuf>,
     ) -> io::Result<Duration> {
         let maintenance = &self.source.maintenance;

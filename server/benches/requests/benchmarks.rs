@@ -39,14 +39,14 @@ enum Scenario {
     /// Wrong TOTP codes sent through the MFA API.
     MfaApiWrongCode,
     /// WebAuthn assertions.
-    SecurityKey,
+    Passkey,
     /// A page load that creates a session.
     FirstVisit(&'static str),
     Page(&'static str),
     /// Downloads of all vault entries.
     VaultPull,
     /// Forward-auth requests for a signed-in browser.
-    Gate,
+    ForwardAuth,
     /// OpenID Connect token requests, each of which rotates a refresh token and signs an ID token.
     Refresh,
     Userinfo,
@@ -81,7 +81,7 @@ pub const GATE: Benchmark = Benchmark {
     round_trips: 1,
     cryptography: Cryptography::None,
     bytes: 0,
-    scenario: Scenario::Gate,
+    scenario: Scenario::ForwardAuth,
 };
 
 pub const USERINFO: Benchmark = Benchmark {
@@ -107,7 +107,7 @@ pub const BENCHMARKS: &[Benchmark] = &[
         round_trips: 4,
         cryptography: Cryptography::VerifyP256,
         bytes: 60,
-        scenario: Scenario::SecurityKey,
+        scenario: Scenario::Passkey,
     },
     Benchmark {
         name: "GET /, first visit",
@@ -168,7 +168,7 @@ const SESSIONS_PER_NETWORK: usize = 10;
 impl Benchmark {
     /// Applies the settings that this benchmark needs. Call before starting the server.
     pub fn configure(&self, postern: &mut Process) {
-        if matches!(self.scenario, Scenario::Gate) {
+        if matches!(self.scenario, Scenario::ForwardAuth) {
             gate::configure_with_rules(postern);
         }
     }
@@ -177,11 +177,11 @@ impl Benchmark {
     pub async fn prepare(&self, postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
         let (sessions, requests) = match self.scenario {
             Scenario::MfaApiWrongCode => return mfa_api_requests(postern, mail, round).await,
-            Scenario::Gate => return gate_requests(postern, mail, round).await,
+            Scenario::ForwardAuth => return auth_requests(postern, mail, round).await,
             Scenario::Refresh => return oidc::refresh_requests(postern, mail, round).await,
             Scenario::Userinfo => return oidc::userinfo_requests(postern, mail, round).await,
             Scenario::WrongCode => (600, FREE_ATTEMPTS),
-            Scenario::SecurityKey => (160, 5),
+            Scenario::Passkey => (160, 5),
             Scenario::ValidCode => (96, 20),
             Scenario::FirstVisit(_) => (3_200, 1),
             Scenario::Page(_) => (200, 16),
@@ -215,7 +215,7 @@ impl Benchmark {
                 let verify = |code| client.request(Method::POST, "/api/v1/hotp/verify", &json!({ "otp": code }));
                 codes.iter().map(verify).collect()
             }
-            Scenario::SecurityKey => client.assertion_requests(requests).await,
+            Scenario::Passkey => client.assertion_requests(requests).await,
             Scenario::FirstVisit(path) => vec![client.request(Method::GET, path, &Value::Null); requests],
             Scenario::Page(path) => {
                 client.send(Method::GET, "/", &Value::Null).await;
@@ -227,7 +227,7 @@ impl Benchmark {
                 client.send(Method::POST, "/api/v1/vault/totps", &json!({ "totps": entries })).await.expect(200);
                 vec![client.request(Method::GET, "/api/v1/vault/totps", &Value::Null); requests]
             }
-            Scenario::MfaApiWrongCode | Scenario::Gate | Scenario::Refresh | Scenario::Userinfo => Vec::new(),
+            Scenario::MfaApiWrongCode | Scenario::ForwardAuth | Scenario::Refresh | Scenario::Userinfo => Vec::new(),
         }
     }
 }
@@ -258,7 +258,7 @@ async fn mfa_api_requests(postern: &Process, mail: &SmtpServer, round: usize) ->
 }
 
 /// Returns the forward-auth requests of a new account.
-async fn gate_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
+async fn auth_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
     let mut browser = gate::sign_in(postern, mail, &format!("ada-{round}@example.org")).await;
     vec![vec![gate::forward_auth_request(postern, &mut browser).await; 300]; 32]
 }

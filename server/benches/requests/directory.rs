@@ -85,8 +85,8 @@ async fn measure_store(store: &str, mut postern: Postern, directory: &LargeDirec
 /// The portal before it has a directory.
 struct Baseline {
     api: DirectoryApi,
-    gate_requests: Vec<RequestSequence>,
-    /// Of the gate, in milliseconds.
+    auth_requests: Vec<RequestSequence>,
+    /// Of forward auth, in milliseconds.
     p99: f64,
     peak_mb: f64,
 }
@@ -100,12 +100,12 @@ impl Baseline {
         GATE.configure(&mut postern.process);
         let server = start(postern).await;
         let api = DirectoryApi::new(postern, &mail).await;
-        let gate_requests = GATE.prepare(&postern.process, &mail, 0).await;
+        let auth_requests = GATE.prepare(&postern.process, &mail, 0).await;
         let mut rounds = Vec::new();
         for _ in 0..=ROUNDS {
-            rounds.push(server.run_load(gate_requests.clone(), CONNECTIONS).await);
+            rounds.push(server.run_load(auth_requests.clone(), CONNECTIONS).await);
         }
-        Self { api, gate_requests, p99: Measurement::median(&rounds[1..]).p99, peak_mb: server.peak_resident_mb() }
+        Self { api, auth_requests, p99: Measurement::median(&rounds[1..]).p99, peak_mb: server.peak_resident_mb() }
     }
 }
 
@@ -119,7 +119,7 @@ struct FirstRun {
 }
 
 impl FirstRun {
-    async fn measure(postern: &Postern, Baseline { api, gate_requests, .. }: &Baseline) -> Self {
+    async fn measure(postern: &Postern, Baseline { api, auth_requests, .. }: &Baseline) -> Self {
         let server = start(postern).await;
         let preview = api.wait_for_result().await;
         assert_eq!(preview.status.runs[0].counts.waiting.create, PEOPLE, "{:?}", preview.status);
@@ -129,7 +129,7 @@ impl FirstRun {
         let mut has_shown_progress = false;
         while let Some(progress) = api.details().await.status.running {
             has_shown_progress |= (1..PEOPLE).contains(&progress.done);
-            rounds.push(server.run_load(gate_requests.clone(), CONNECTIONS).await);
+            rounds.push(server.run_load(auth_requests.clone(), CONNECTIONS).await);
         }
         let run = api.completed_run().await;
         assert_eq!(run.counts.changes.create, PEOPLE);

@@ -10,7 +10,7 @@ use postern_app::Services;
 use postern_core::engine::InternalError;
 use postern_core::model::{GroupName, UserId};
 use postern_core::port::Entropy;
-use postern_identity::audit::{Action, AuditEvent, Subject};
+use postern_identity::audit::{Action, AuditEvent, AuditSubject};
 use postern_management::{ApplicationView, ReviewFormat};
 use postern_platform::SystemEntropy;
 use serde_json::json;
@@ -130,8 +130,8 @@ async fn add_events(services: &Services, person: UserId, count: usize) {
     let entropy = &SystemEntropy as &dyn Entropy;
     let event = |number: usize| {
         let id = if number.is_multiple_of(count / EVENTS_OF_PERSON) { person } else { entropy.id() };
-        let subject = Some(Subject { id, user_name: "ada".to_owned() });
-        AuditEvent { subject, ..services.admin.caller().event(Action::SignedIn) }
+        let subject = Some(AuditSubject { id, user_name: "ada".to_owned() });
+        AuditEvent { subject, ..services.admin.event(Action::SignedIn) }
     };
     for offset in (0..count).step_by(BATCH_SIZE) {
         let events = (offset..count.min(offset + BATCH_SIZE)).map(event).collect();

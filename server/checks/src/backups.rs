@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
 use postern_backup::Maintenance;
-use postern_backup_files::{Backup, BackupFailures, Catalog, is_journal};
+use postern_backup_files::{Backup, BackupCatalog, BackupFailures, is_journal};
 use postern_config::BackupSettings;
 use postern_core::model::Timestamp;
 
@@ -15,7 +15,7 @@ pub fn unscheduled() -> Finding {
 }
 
 /// Reports the backups whose header cannot be read.
-pub(crate) fn judge_headers(catalog: &Catalog) -> impl Iterator<Item = Finding> {
+pub(crate) fn judge_headers(catalog: &BackupCatalog) -> impl Iterator<Item = Finding> {
     catalog.unreadable.iter().map(|(path, error)| {
         Check::Backup.finding(Problem, format!("{} cannot be read: {error}; move it away", path.display()))
     })

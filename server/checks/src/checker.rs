@@ -17,7 +17,7 @@ use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
 use postern_backup::Maintenance;
-use postern_backup_files::{Backup, BackupDirectory, BackupHealth, Catalog, Listing};
+use postern_backup_files::{Backup, BackupCatalog, BackupDirectory, BackupHealth, Listing};
 use postern_config::BackupSettings;
 use postern_core::metrics::best_effort;
 use postern_core::port::Revision;
@@ -165,7 +165,7 @@ impl Checker {
             Err(_) if backend.ping().await.is_err() => return false,
             Err(error) => vec![failure(Check::Records, &error.into())],
         };
-        match maintenance.key_hosts().await {
+        match maintenance.passkey_hosts().await {
             Ok(hosts) => findings.extend(passkeys::judge(&hosts)),
             Err(error) => findings.push(failure(Check::Passkeys, &error.into())),
         }
@@ -299,12 +299,12 @@ impl Sources {
     }
 
     /// Returns the backups in the directory, and the newest of this store.
-    async fn read_backups(&self, settings: &BackupSettings) -> Result<(Catalog, Option<Backup>)> {
+    async fn read_backups(&self, settings: &BackupSettings) -> Result<(BackupCatalog, Option<Backup>)> {
         let dir = settings.dir.clone();
-        let catalog = match spawn_blocking(move || Catalog::of_backups(&dir)).await? {
+        let catalog = match spawn_blocking(move || BackupCatalog::of_backups(&dir)).await? {
             Ok(catalog) => catalog,
             // The schedule creates the directory, and a running one reports why it cannot use it.
-            Err(error) if error.kind() == ErrorKind::NotFound || self.serving.is_some() => Catalog::default(),
+            Err(error) if error.kind() == ErrorKind::NotFound || self.serving.is_some() => BackupCatalog::default(),
             Err(error) => bail!("{} cannot be read: {error}", settings.dir.display()),
         };
 

@@ -2,11 +2,11 @@
 
 use postern_admin::checks::Severity::{Advice, Problem};
 use postern_admin::checks::{Check, Finding};
-use postern_backup::KeyHosts;
+use postern_backup::PasskeyHosts;
 
 /// Returns a finding for each former host. The first key for the new host shows that the move is intended, and makes
 /// advice of the problem.
-pub(crate) fn judge(hosts: &KeyHosts) -> Vec<Finding> {
+pub(crate) fn judge(hosts: &PasskeyHosts) -> Vec<Finding> {
     let (severity, remedy) = match hosts.current {
         0 => (Problem, "set public_origin back, or see"),
         _ => (Advice, "see"),
@@ -28,7 +28,7 @@ mod tests {
     #[test]
     fn move_is_a_problem_until_somebody_has_a_key_for_the_new_host() {
         for (current, severity) in [(0, Problem), (1, Advice)] {
-            let hosts = KeyHosts { current, former: [("old.example.org".to_owned(), 40)].into() };
+            let hosts = PasskeyHosts { current, former: [("old.example.org".to_owned(), 40)].into() };
             assert_eq!(judge(&hosts)[0].severity, severity);
         }
     }

@@ -13,9 +13,9 @@ use postern_platform::telemetry::format_error_chain;
 use super::check::{check_writable, probe_mail, probe_store};
 use super::doctor;
 use crate::commands::Connection;
-use crate::launch;
 use crate::output::outln;
 use crate::startup::shadowing_address;
+use crate::{launch, organisation};
 
 /// Prints the effective settings, what `doctor` says about them, the results of the probes if `connect` is set, and a
 /// verdict.

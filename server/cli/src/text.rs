@@ -7,7 +7,7 @@ use postern_admin::{
 };
 use postern_applications::{LinkStatus, LinkView};
 use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{
     ApiKey, BrowserName, DisplayAddress, EmailAddress, EventSource, GroupName, Role, Secret, UserName,
@@ -387,7 +387,7 @@ fn time_and_browser(time: &str, browser: Option<&BrowserName>) -> String {
 
 /// Returns the name of a kind of factor. The API and the store call passkeys `security-key`.
 fn method_name(kind: &str) -> &str {
-    if kind == security_key::KIND.as_str() { "passkey" } else { kind }
+    if kind == passkey::KIND.as_str() { "passkey" } else { kind }
 }
 
 fn device(device: &DeviceView) -> String {

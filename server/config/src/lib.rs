@@ -62,8 +62,8 @@ pub const HAS_ORGANISATION: bool = cfg!(feature = "organisation");
 /// The sections and tables that only a build with the feature `organisation` has.
 const ORGANISATION_SECTIONS: [&str; 4] = ["apps", "gate", "ldap", "radius"];
 
-/// Returns the error for a name that belongs to an organisation, if this build has none. `name` is that of a setting, of
-/// a flag without its dashes, or of an environment variable.
+/// Returns the error for a name that belongs to an organisation, if this build has none. `name` is that of a setting,
+/// of a flag without its dashes, or of an environment variable.
 pub fn missing_feature(name: &str) -> Option<String> {
     let name = name.trim_start_matches(VARIABLE_PREFIX).to_lowercase();
     let section = name.split(['.', '_', '-']).next()?;

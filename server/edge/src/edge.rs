@@ -181,7 +181,7 @@ impl Edge {
             Ok(Ok(response) | Err(response)) => response,
             Err(panic) => errors::handle_panic(&*panic),
         };
-        if summary.is_allowed_by_gate(&response) {
+        if summary.is_allowed_by_forward_auth(&response) {
             return response;
         }
 
@@ -260,7 +260,7 @@ impl Edge {
 
     /// Adds the security headers and records the metrics of a request.
     fn finish(&self, summary: &Summary, response: &mut Response) {
-        if !summary.is_allowed_by_gate(response) {
+        if !summary.is_allowed_by_forward_auth(response) {
             headers::add(response, summary.uri.path(), self.site.is_https(), summary.allowed_origin.clone());
         }
         if self.has_metrics {
@@ -286,7 +286,7 @@ impl Summary {
 
     /// Returns whether the response lets a request through to an application. It goes no further than the proxy, which
     /// has its own access log.
-    fn is_allowed_by_gate(&self, response: &Response) -> bool {
+    fn is_allowed_by_forward_auth(&self, response: &Response) -> bool {
         self.is_forward_auth && response.status().is_success()
     }
 

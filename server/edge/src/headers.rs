@@ -34,7 +34,7 @@ const VAULT_PATHS: [&str; 2] = [Page::VAULT.path(), VAULT_OFFLINE];
 /// The list is central on purpose: each entry lets scripts call the API with the visitor's session, so all of them are
 /// reviewed in one place, beside the policy that they relax.
 const FETCH_PATHS: [&str; 13] = [
-    Page::SECURITY_KEYS.path(),
+    Page::PASSKEYS.path(),
     Page::SAVE_SESSION.path(),
     Page::SECURITY.path(),
     Page::ADD_FACTOR.path(),

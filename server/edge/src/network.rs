@@ -29,8 +29,8 @@ pub struct Proxies {
 struct LogLimits {
     untrusted: RateLimit,
     header_error: RateLimit,
-    gate_untrusted: RateLimit,
-    gate_malformed: RateLimit,
+    forward_auth_untrusted: RateLimit,
+    forward_auth_malformed: RateLimit,
 }
 
 impl Proxies {
@@ -85,14 +85,14 @@ impl ProxyTrust for Proxies {
     fn is_trusted(&self, request: &Parts) -> bool {
         let peer = peer(request).to_canonical();
         let is_trusted = self.trusted.contains(peer);
-        if !is_trusted && let Some(suppressed) = self.logs.gate_untrusted.permit() {
+        if !is_trusted && let Some(suppressed) = self.logs.forward_auth_untrusted.permit() {
             tracing::warn!(%peer, suppressed, "forward auth request from a peer that is not in trusted_proxies (403)");
         }
         is_trusted
     }
 
     fn report_malformed(&self, route: &str) {
-        if let Some(suppressed) = self.logs.gate_malformed.permit() {
+        if let Some(suppressed) = self.logs.forward_auth_malformed.permit() {
             tracing::warn!(route, suppressed, "forward auth request without a valid original URL or method (403)");
         }
     }

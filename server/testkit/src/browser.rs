@@ -91,7 +91,7 @@ impl Browser {
         self.cookies.get(self.device_cookie()).map(String::as_str)
     }
 
-    pub fn set_device_id(&mut self, id: &str) {
+    pub fn set_browser_id(&mut self, id: &str) {
         self.cookies.insert(self.device_cookie().to_owned(), id.to_owned());
     }
 

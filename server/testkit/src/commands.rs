@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use data_encoding::{BASE32_NOPAD, BASE64};
 use postern_app::Services;
-use postern_core::factor::security_key::RegistrationResponse;
+use postern_core::factor::passkey::RegistrationResponse;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, BrowserName, Code, Network, Secret, SessionContext, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
@@ -124,15 +124,15 @@ impl Postern {
     }
 
     /// Creates an account with a security key for `localhost`, which opens a vault.
-    pub async fn with_security_key(self) -> Self {
+    pub async fn with_passkey(self) -> Self {
         let (services, store) = self.services().await;
         let context = sign_up(&services, &*store).await;
-        let options = services.security_keys.begin_registration(&context, None).await.expect("a challenge");
+        let options = services.passkeys.begin_registration(&context, None).await.expect("a challenge");
         let mut key = Authenticator::new(1);
         let answer = key.create(&serde_json::json!(options), &services.backend.origin(), |_| {});
         let answer = RegistrationResponse::parse(&answer.to_string()).expect("a response");
-        Box::pin(services.security_keys.finish_registration(&context, &answer, None)).await.expect("a new key");
-        services.security_keys.store_vault_id(&context, &key.id, [0; 64], None).await.expect("a link");
+        Box::pin(services.passkeys.finish_registration(&context, &answer, None)).await.expect("a new key");
+        services.passkeys.store_vault_id(&context, &key.id, [0; 64], None).await.expect("a link");
         drop((services, store));
         self
     }
@@ -156,8 +156,8 @@ impl Postern {
         store.finish(job.id).await.expect("a store");
         let key = mfa_api.list().await.expect("a list").remove(0).key;
         let secret = mfa_api.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
-        let caller = mfa_api.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");
-        caller.begin_totp(Setting::default(), None, None).await.expect("a user");
+        let authenticated = mfa_api.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");
+        authenticated.totp().begin(Setting::default(), None, None).await.expect("a user");
         drop((mfa_api, store));
         (self, key, secret)
     }

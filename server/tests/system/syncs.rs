@@ -143,7 +143,7 @@ fn without_session(browser: &Browser) -> Browser {
     browser
 }
 
-async fn ask_gate(portal: &MeteredProcess, browser: &Browser) -> TestResponse {
+async fn ask_forward_auth(portal: &MeteredProcess, browser: &Browser) -> TestResponse {
     let mut proxy = Browser::api_client(portal.process.address, "https://wiki.example.org");
     proxy.cookies.clone_from(&browser.cookies);
     let request = proxy
@@ -199,14 +199,14 @@ async fn sign_in_with_email_code_and_totp_stays_within_its_syncs() {
 #[tokio::test(flavor = "multi_thread")]
 async fn last_use_behind_the_gate_is_only_flushed_and_survives_a_shutdown() {
     let (mut portal, mut browser) = MeteredProcess::start().await;
-    let redirect = ask_gate(&portal, &browser).await.location().expect("a location");
+    let redirect = ask_forward_auth(&portal, &browser).await.location().expect("a location");
     browser.open(redirect.strip_prefix(ORIGIN).expect("the portal")).await;
-    assert_eq!(ask_gate(&portal, &browser).await.status, 200);
+    assert_eq!(ask_forward_auth(&portal, &browser).await.status, 200);
 
     let work = async |portal: &MeteredProcess| {
         for minute in 1..=10 {
             portal.process.set_clock(START + minute * 60);
-            assert_eq!(ask_gate(portal, &browser).await.status, 200);
+            assert_eq!(ask_forward_auth(portal, &browser).await.status, 200);
         }
     };
     let usage = portal.measure(work).await;
@@ -215,7 +215,7 @@ async fn last_use_behind_the_gate_is_only_flushed_and_survives_a_shutdown() {
 
     portal.process.set_clock(START + 69 * 60);
     portal.process.start_again();
-    assert_eq!(ask_gate(&portal, &browser).await.status, 200, "the idle hour counts from the last request");
+    assert_eq!(ask_forward_auth(&portal, &browser).await.status, 200, "the idle hour counts from the last request");
 }
 
 #[tokio::test(flavor = "multi_thread")]

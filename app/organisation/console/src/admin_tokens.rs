@@ -25,7 +25,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_list(admin: Management, frame: Frame, me: Option<SignedIn>) -> UiResult {
-    let tokens = me.filter(|_| admin.caller().actor().id.is_some()).map(|me| me.state.user().admin_tokens().to_vec());
+    let tokens = me.filter(|_| admin.actor().id.is_some()).map(|me| me.state.user().admin_tokens().to_vec());
     Ok(page_reply(t!("console-admin-tokens"), list_view(frame, tokens)))
 }
 

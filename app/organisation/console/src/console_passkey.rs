@@ -1,19 +1,19 @@
 //! `/account/role-key`: adds a console passkey, with one that the account has already.
 
 use postern_core::assurance;
-use postern_core::factor::security_key::{self, AuthenticationResponse};
-use postern_core::model::{FactorRecord, KeyResponseError};
-use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes, SecurityKeys};
+use postern_core::factor::passkey::{self, AuthenticationResponse};
+use postern_core::model::{FactorRecord, PasskeyError};
+use postern_sign_in::factors::passkey::{CeremonyForm, NoScriptNote, PasskeyService, ScriptNotes};
 use postern_web::ui::prelude::*;
 
 const PAGE: Page = Page::CONSOLE_PASSKEY;
 
 /// Returns the page and its forms. They are outside `/admin`, because the session has no console passkey yet.
-pub fn routes() -> Router<SecurityKeys> {
+pub fn routes() -> Router<PasskeyService> {
     Router::new()
         .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
         .merge(form::<VerifyKey>(PAGE))
-        .merge(form::<ConfirmKey>(PAGE))
+        .merge(form::<ConfirmConsolePasskey>(PAGE))
 }
 
 /// What has to happen next for the key.
@@ -31,9 +31,9 @@ pub(super) enum Step {
 impl Step {
     fn of(state: &SessionState, key: FactorId) -> Self {
         let user = state.user();
-        if assurance::is_confirmed_for_role(user, key) {
+        if assurance::is_console_passkey(user, key) {
             Self::Done
-        } else if assurance::can_confirm_for_role(user, state.session.handle, key) {
+        } else if assurance::can_become_console_passkey(user, state.session.handle, key) {
             Self::Confirm
         } else if state.verified_at(key).is_none() {
             Self::Verify
@@ -59,7 +59,7 @@ pub(super) struct ConsolePasskeyCard {
 async fn load_page(me: SignedIn) -> UiResult {
     let state = &me.state;
     let Some(id) = query("id") else { return Ok(Reply::redirect(Page::SECURITY)) };
-    let Some(key) = state.enrolled().find(|it| it.kind == security_key::KIND && it.id.to_string() == id) else {
+    let Some(key) = state.enrolled().find(|it| it.kind == passkey::KIND && it.id.to_string() == id) else {
         return Ok(Reply::flash(Refusal::NotEnrolled, Page::SECURITY));
     };
     // The console explains that the role is gone.
@@ -77,30 +77,30 @@ async fn load_page(me: SignedIn) -> UiResult {
     };
 
     let title = card.heading().title;
-    Ok(Reply::page(title, &["countdown.js", "security-key.js"], card.view(me.site.origin(), state.now)))
+    Ok(Reply::page(title, &["countdown.js", "webauthn.js"], card.view(me.site.origin(), state.now)))
 }
 
-#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm<SecurityKeys>)]
+#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm<PasskeyService>)]
 async fn verify_key(id: Text, answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
-    let security_keys = VerifyKey::state();
+    let passkeys = VerifyKey::state();
 
     let (key, response) = parse(&id, &answer)?;
 
-    if security_keys.finish_authentication(&me.account, &response).await?.factor != key {
-        return Err(Refusal::BadAssertion(KeyResponseError::UnknownKey).into());
+    if passkeys.finish_authentication(&me.account, &response).await?.factor != key {
+        return Err(Refusal::BadAssertion(PasskeyError::UnknownKey).into());
     }
     Ok(Reply::redirect(PAGE).for_id(id.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "account/role-key/confirm", protocol = HtmlForm<SecurityKeys>)]
-async fn confirm_key(id: Text, answer: SecretText) -> UiResult {
+#[server(prefix = "/forms", endpoint = "account/console-passkey/confirm", protocol = HtmlForm<PasskeyService>)]
+async fn confirm_console_passkey(id: Text, answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
-    let security_keys = ConfirmKey::state();
+    let passkeys = ConfirmConsolePasskey::state();
 
     let (key, response) = parse(&id, &answer)?;
 
-    security_keys.finish_role_confirmation(&me.account, key, &response).await?;
+    passkeys.finish_role_confirmation(&me.account, key, &response).await?;
     Ok(Reply::redirect(PAGE).for_id(id.text()))
 }
 
@@ -170,7 +170,7 @@ impl ConsolePasskeyCard {
 
     fn verification_form(&self) -> AnyView {
         let id = self.key.id.to_string();
-        let credential = security_key::State::of(&self.key).map(|key| key.credential_id);
+        let credential = passkey::State::of(&self.key).map(|key| key.credential_id);
         let label = t!("console-passkey-use", name = &self.key.name);
         view! {
             <CeremonyForm action=VerifyKey::PATH options="/api/v1/security-keys/authentication" ceremony="get" credential>
@@ -186,8 +186,8 @@ impl ConsolePasskeyCard {
         let options = format!("/api/v1/security-keys/{id}/role-confirmation");
         let label = t!("console-passkey-confirm-with", name = self.console_passkeys.join(" / "));
         view! {
-            <CeremonyForm action=ConfirmKey::PATH options ceremony="get">
-                <input type="hidden" name=field!(ConfirmKey.id) value=id />
+            <CeremonyForm action=ConfirmConsolePasskey::PATH options ceremony="get">
+                <input type="hidden" name=field!(ConfirmConsolePasskey.id) value=id />
                 <Submit label icon=IconName::Key />
             </CeremonyForm>
         }
@@ -199,7 +199,7 @@ impl ConsolePasskeyCard {
         view! {
             <div class="panel">
                 <p>{t!("console-passkey-admin", "text")}</p>
-                <p><code class="fingerprint">{approval_code}</code></p>
+                <p><code class="approval-code">{approval_code}</code></p>
             </div>
         }
         .into_any()

@@ -18,7 +18,7 @@ pub fn routes() -> Router<Console> {
 async fn test_address(address: Text) -> UiResult {
     let console = TestAddress::state();
     let admin: Management = extract_with_state(&console).await?;
-    admin.caller().require(Permission::SupportAccounts)?;
+    admin.require(Permission::SupportAccounts)?;
     send_test(&console, &admin, &parse(address.text(), Field::Address)?, paths::SETTINGS).await
 }
 
@@ -32,7 +32,7 @@ async fn test_person(id: Text) -> UiResult {
     let console = TestPerson::state();
     let admin: Management = extract_with_state(&console).await?;
 
-    admin.caller().require(Permission::SupportAccounts)?;
+    admin.require(Permission::SupportAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
     let reply = send_test(&console, &admin, &parse(&account.address.address, Field::Address)?, paths::PERSON).await?;
     Ok(reply.for_id(&account.id))

@@ -52,7 +52,7 @@ use postern_core::model::{Permission, Role, SessionContext};
 use postern_core::rules::Availability;
 use postern_management::Management;
 use postern_management::{Authorizer, Totals};
-use postern_sign_in::factors::webauthn::SecurityKeys;
+use postern_sign_in::factors::passkey::PasskeyService;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{FormBody, StepUpFactor};
 use strum::VariantArray as _;
@@ -73,7 +73,7 @@ pub const UPLOAD_PATHS: [&str; 4] = [
 ];
 
 /// Returns the pages and forms below `/admin`, and the page that adds a console passkey.
-pub fn pages(admin: &Management, security_keys: SecurityKeys, process: Arc<dyn Process>) -> Router {
+pub fn pages(admin: &Management, passkeys: PasskeyService, process: Arc<dyn Process>) -> Router {
     Router::new()
         .merge(overview::routes())
         .merge(people::routes())
@@ -90,7 +90,7 @@ pub fn pages(admin: &Management, security_keys: SecurityKeys, process: Arc<dyn P
         .merge(guides::routes())
         .route_layer(map_response(explain_refusal))
         .with_state(Console { authorizer: Authorizer::new(admin), process })
-        .merge(console_passkey::routes().with_state(security_keys))
+        .merge(console_passkey::routes().with_state(passkeys))
 }
 
 /// The state of the console's router. A page or form reaches the use cases only by extracting a [`Management`].
@@ -120,8 +120,7 @@ pub(crate) struct Frame {
 impl Frame {
     /// Returns the frame of a page, without a flash message.
     async fn load(console: &Console, admin: &Management, page: Page) -> UiResult<Self> {
-        let permissions =
-            Permission::VARIANTS.iter().copied().filter(|permission| admin.caller().has(*permission)).collect();
+        let permissions = Permission::VARIANTS.iter().copied().filter(|permission| admin.has(*permission)).collect();
         let me: Option<SignedIn> = extract().await?;
         let role = me.and_then(|me| me.state.user().role().map(|grant| grant.role));
         let totals = admin.overview().totals().await?;
@@ -183,7 +182,7 @@ fn permissions_to_change(has_role: bool, permission: Permission) -> impl Iterato
 /// Like [`Frame::may_change`], but fails as `Admin::require` does.
 fn require_to_change(admin: &Management, has_role: bool, permission: Permission) -> Result<()> {
     for permission in permissions_to_change(has_role, permission) {
-        admin.caller().require(permission)?;
+        admin.require(permission)?;
     }
     Ok(())
 }

@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use postern_admin::checks::Check;
-use postern_core::factor::security_key;
-use postern_core::model::{AdminToken, AdminTokenValue, AppPasswordValue, Permission, Role};
-use postern_core::model::{FactorRecord, KeyResponseError, Secret};
+use postern_core::factor::passkey;
+use postern_core::model::{AdminToken, AdminTokenValue, Permission, Role};
+use postern_core::model::{FactorRecord, PasskeyError, Secret};
 use postern_core::port::StoreStatus;
 use postern_identity::settings::Settings;
 use postern_management::MailStatus;
@@ -41,14 +41,14 @@ pub fn samples(samples: &mut Samples, factors: &FactorCatalog) {
 
 fn console_passkey_samples(samples: &mut Samples) {
     let state = Secret::new(Vec::new());
-    let key = FactorRecord::confirmed([1; 16].into(), security_key::KIND, "The spare key".to_owned(), state, at());
+    let key = FactorRecord::confirmed([1; 16].into(), passkey::KIND, "The spare key".to_owned(), state, at());
 
     for (name, step, refusal) in [
         ("verify", Step::Verify, None),
         ("ask-operator", Step::AskAdmin, None),
         ("approve", Step::Approve, None),
         ("confirm", Step::Confirm, None),
-        ("other-key", Step::Confirm, Some(Refusal::BadAssertion(KeyResponseError::UnknownKey))),
+        ("other-key", Step::Confirm, Some(Refusal::BadAssertion(PasskeyError::UnknownKey))),
         ("done", Step::Done, None),
     ] {
         let approval_code = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
@@ -67,7 +67,7 @@ fn guide_sample(samples: &mut Samples, frame: Frame) {
 }
 
 fn admin_token_samples(samples: &mut Samples) {
-    let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
+    let value = AdminTokenValue::new([1; 16].into(), [2; 16].into(), [3; 16]);
     let now = at();
     let token = |name: &str, expires_at| {
         AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), now..expires_at)

@@ -87,11 +87,11 @@ impl Management {
             AccountAction::OpenEnrolment if user.is_disabled() => Some(Skip::AlreadyDisabled),
             AccountAction::OpenEnrolment if user.is_invited() => Some(Skip::NotAccepted),
             AccountAction::OpenEnrolment => {
-                (assurance::required_level(user) == FactorLevel::Key).then_some(Skip::HasHadKey)
+                (assurance::required_level(user) == FactorLevel::Passkey).then_some(Skip::HasHadKey)
             }
             // An account that only the directory has disabled would be enabled again with its entry.
             AccountAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),
-            AccountAction::Disable => (self.caller().actor().id == Some(found.id)).then_some(Skip::OwnAccount),
+            AccountAction::Disable => (self.actor().id == Some(found.id)).then_some(Skip::OwnAccount),
             _ => None,
         }
     }

@@ -66,7 +66,7 @@ impl Authorizer {
         let backend = &self.0.shared.backend;
         let value = text.parse::<AdminTokenValue>().ok();
         if let Some(value) = &value
-            && let Some((user, _)) = self.0.shared.repository.load(value.0.user, backend.now()).await?
+            && let Some((user, _)) = self.0.shared.repository.load(value.user(), backend.now()).await?
             && let Some(grant) = user.role()
             && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
         {
@@ -78,7 +78,7 @@ impl Authorizer {
             return Ok(self.acting_as(Identity {
                 actor: Actor {
                     token: Some(ActorToken { id: token.id, name: token.name.clone() }),
-                    ..Actor::account(ActorKind::AdminToken, value.0.user, &user)
+                    ..Actor::account(ActorKind::AdminToken, value.user(), &user)
                 },
                 permissions: permissions.collect(),
                 network: Some(network),
@@ -88,7 +88,7 @@ impl Authorizer {
             }));
         }
 
-        let id = value.map(|value| value.0.id.to_string()).unwrap_or_default();
+        let id = value.map(|value| value.id().to_string()).unwrap_or_default();
         let count = backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?;
         count.or_refuse(|until| AdminRefusal::TooManyInvalidTokens { until })?;
         tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
@@ -103,10 +103,10 @@ impl Authorizer {
     async fn record_use(&self, value: &AdminTokenValue) -> Result<(), InternalError> {
         let editor = &self.0.shared.editor;
         let mut tx = self.0.shared.backend.begin();
-        let Some(mut edit) = editor.edit(&mut tx, value.0.user).await? else { return Ok(()) };
+        let Some(mut edit) = editor.edit(&mut tx, value.user()).await? else { return Ok(()) };
 
         let grant = edit.user.account.as_mut().and_then(|account| account.organisation.role.as_mut());
-        let token = grant.and_then(|grant| grant.tokens.iter_mut().find(|token| token.id == value.0.id));
+        let token = grant.and_then(|grant| grant.tokens.iter_mut().find(|token| token.id == value.id()));
         let Some(token) = token else { return Ok(()) };
         token.last_used_at = Some(tx.time_bounds().latest);
         editor.save_without_refusal(&mut tx, edit).await?;

@@ -1,8 +1,8 @@
 //! Manages an organisation: its applications, groups, roles, hardware tokens and directory. The console (`/admin`), the
 //! admin API (`/api/v1/admin`) and the command line call the same use cases.
 //!
-//! Each area has a service. Services come from a [`Management`], which wraps the `Administration` of `postern-admin`, and
-//! is bound to the same admin. Routes and pages get one only from the [`Authorizer`].
+//! Each area has a service. Services come from a [`Management`], which wraps the `Administration` of `postern-admin`,
+//! and is bound to the same admin. Routes and pages get one only from the [`Authorizer`].
 //!
 //! All use cases fail with an `AdminError`. An unavailable store is one, which the `# Errors` sections do not repeat.
 //!

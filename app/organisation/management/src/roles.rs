@@ -24,13 +24,13 @@ pub struct RoleService {
 impl Management {
     /// Returns the use cases for roles.
     pub fn roles(&self) -> RoleService {
-        RoleService { admin: self.caller().clone(), targets: self.targets(), accounts: self.accounts() }
+        RoleService { admin: self.admin.clone(), targets: self.targets(), accounts: self.accounts() }
     }
 }
 
 impl RoleService {
     /// Gives an account a role, which replaces any other. It works once a key is confirmed for it: here by its
-    /// `approval_code`, or later by [`AccountService::approve_key`].
+    /// `approval_code`, or later by [`AccountService::approve_passkey`].
     ///
     /// # Errors
     ///
@@ -65,7 +65,7 @@ impl RoleService {
                 account.organisation.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
                 if let Some(approval_code) = approval_code {
                     self.admin.check_own_account(AccountAction::ApproveKey, id)?;
-                    self.accounts.confirm_key(&mut edit, approval_code)?;
+                    self.accounts.stage_approval(&mut edit, approval_code)?;
                 }
 
                 if old != Some(role) && edit.user.ends_at().is_some() {

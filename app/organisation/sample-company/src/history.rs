@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use postern_admin::{AdminRefusal, Result};
 use postern_core::engine::{UseCaseError, none_if_refused};
-use postern_core::factor::{security_key, totp};
+use postern_core::factor::{passkey, totp};
 use postern_core::model::{
     Browser, BrowserName, Code, EmailAddress, FactorId, GroupName, Language, Network, Refusal, SessionContext,
     Timestamp, UserId,
@@ -148,10 +148,10 @@ impl History {
     }
 
     async fn sign_in_with_passkey(&self, context: &SessionContext, passkey: &SoftwareKey) -> Result<CompletedSignIn> {
-        let keys = &self.simulation.use_cases.security_keys;
+        let keys = &self.simulation.use_cases.passkeys;
         let options = keys.begin_passkey_sign_in(context).await?;
         let answer = passkey.get(&options, &keys.relying_party().origin, 0)?;
-        let response = security_key::AuthenticationResponse::parse(&answer).map_err(Refusal::BadAssertion)?;
+        let response = passkey::AuthenticationResponse::parse(&answer).map_err(Refusal::BadAssertion)?;
         let (_, signed_in) = keys.sign_in_with_passkey(context, &response, None).await?;
         Ok(signed_in)
     }
@@ -217,21 +217,21 @@ impl History {
 
     /// Adds a passkey, and gives the person their role, which works only with it.
     async fn add_passkey(&self, context: &SessionContext, address: &EmailAddress) -> Result<SoftwareKey> {
-        let UseCases { security_keys, identity, admin, .. } = &self.simulation.use_cases;
+        let UseCases { passkeys, identity, admin, .. } = &self.simulation.use_cases;
 
         // The private key is never stored, so nobody can use it after the creation.
         let mut secret = [0; 32];
         self.simulation.backend.entropy.fill(&mut secret);
-        let user_handle = security_keys.user_handle(context.session.user);
+        let user_handle = passkeys.user_handle(context.session.user);
         let passkey = SoftwareKey::new(KeyModel::Synced(self.passkey_provider), &secret, user_handle)?;
 
-        let options = security_keys.begin_registration(context, None).await?;
-        let response = passkey.create(&options, &security_keys.relying_party().origin)?;
-        let added = security_keys.finish_registration(context, &response, None).await?;
+        let options = passkeys.begin_registration(context, None).await?;
+        let response = passkey.create(&options, &passkeys.relying_party().origin)?;
+        let added = passkeys.finish_registration(context, &response, None).await?;
         if let Some(role) = self.person.role {
             self.clock.advance(STEP);
             let state = identity.sessions.load_state(context).await?;
-            let approval_code = state.user().factor(added.id).and_then(security_key::approval_code);
+            let approval_code = state.user().factor(added.id).and_then(passkey::approval_code);
             admin.roles().grant_role(address, role, approval_code.as_deref()).await?;
         }
         Ok(passkey)

@@ -71,7 +71,7 @@ async fn remove_account(
         .transact(async |tx| {
             if let Some(edit) = identity.editor.edit(tx, id).await? {
                 let reason = DeletionReason::Requested { releases_address: true };
-                deletion.stage(tx, edit, reason, admin.caller().event(Action::AccountDeleted)).await?;
+                deletion.stage(tx, edit, reason, admin.event(Action::AccountDeleted)).await?;
             }
 
             if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
@@ -90,7 +90,7 @@ async fn remove_account(
 async fn remove_api_keys(simulation: &Simulation, address: &EmailAddress) -> Result<()> {
     let UseCases { mfa_api, admin, .. } = &simulation.use_cases;
     for owned in mfa_api.list_owned(address).await? {
-        none_if_refused(mfa_api.delete_for_admin(owned.api_key.key.as_str(), admin.caller().actor()).await)?;
+        none_if_refused(mfa_api.delete_for_admin(owned.api_key.key.as_str(), admin.actor()).await)?;
     }
     Ok(())
 }

@@ -20,8 +20,8 @@ use postern_management::Management;
 use postern_mfa_api::MfaApi;
 use postern_self_service::Accounts;
 use postern_sign_in::factors::email::EmailCodes;
+use postern_sign_in::factors::passkey::PasskeyService;
 use postern_sign_in::factors::totp::TotpService;
-use postern_sign_in::factors::webauthn::SecurityKeys;
 use postern_sign_in::{SignIn, SignInOutcome};
 use postern_sso::oidc::Provider;
 use postern_walkthrough::devices::authenticator::DemoCode;
@@ -42,7 +42,7 @@ pub struct UseCases {
     pub sign_in: SignIn,
     pub totp: TotpService,
     pub hardware_tokens: HardwareTokens,
-    pub security_keys: SecurityKeys,
+    pub passkeys: PasskeyService,
     pub provider: Provider,
     pub monitor: Monitor,
     pub upkeep: Upkeep,

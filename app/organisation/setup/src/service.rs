@@ -6,11 +6,11 @@ use postern_core::assurance;
 use postern_core::engine::ceremony::{self, CeremonyKind};
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code;
-use postern_core::factor::security_key::{
+use postern_core::factor::passkey::{
     self, AuthenticatorSelection, CreationChallengeResponse, RegistrationCeremony, RegistrationResponse, UserEntity,
 };
 use postern_core::model::{
-    Account, EmailAddress, EventKind, EventSource, FactorLevel, FactorRecord, KeyResponseError, Proof, Refusal,
+    Account, EmailAddress, EventKind, EventSource, FactorLevel, FactorRecord, PasskeyError, Proof, Refusal,
     RequestField, Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
 };
 use postern_identity::IdentityServices;
@@ -18,8 +18,8 @@ use postern_identity::accounts::{AuthEvent, UserEdit, address_factor, checked_di
 use postern_identity::audit::{Action, Actor};
 use postern_identity::email::AccountChange;
 use postern_identity::sessions::{CompletedSignIn, NewAccountSession, SignInDevice, session_origin};
+use postern_sign_in::factors::passkey::{PasskeyService, default_name};
 use postern_sign_in::factors::recovery::RecoveryCodeService;
-use postern_sign_in::factors::webauthn::{SecurityKeys, default_name};
 use postern_web::session::Notes;
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 pub struct Setup {
     pub(super) identity: IdentityServices,
     pub(super) recovery_codes: RecoveryCodeService,
-    pub(super) security_keys: SecurityKeys,
+    pub(super) passkeys: PasskeyService,
     pub(super) notes: Notes,
 }
 
@@ -62,14 +62,14 @@ pub struct NewAdministrator {
     ticket: Secret<String>,
     id: UserId,
     details: AdministratorDetails,
-    passkey: security_key::State,
+    passkey: passkey::State,
 }
 
 impl Setup {
     pub fn new(identity: &IdentityServices) -> Self {
         Self {
             identity: identity.clone(),
-            security_keys: SecurityKeys::new(identity),
+            passkeys: PasskeyService::new(identity),
             recovery_codes: RecoveryCodeService::new(identity),
             notes: Notes::new(identity.backend.clone()),
         }
@@ -141,16 +141,12 @@ impl Setup {
         // Each attempt has its own user handle. Otherwise a late one would overwrite the passkey that has won.
         let id: UserId = self.identity.backend.entropy.id();
         let entity = UserEntity {
-            handle: self.security_keys.user_handle(id),
+            handle: self.passkeys.user_handle(id),
             name: details.address.to_string(),
             display_name: details.name.clone(),
         };
-        let (ceremony, options) = RegistrationCeremony::begin(
-            self.security_keys.relying_party(),
-            entity,
-            &[],
-            AuthenticatorSelection::PASSKEY,
-        )?;
+        let (ceremony, options) =
+            RegistrationCeremony::begin(self.passkeys.relying_party(), entity, &[], AuthenticatorSelection::PASSKEY)?;
 
         let challenge_hash = ceremony.challenge_hash();
         let pending = PendingPasskey { id, details, ceremony };
@@ -173,9 +169,9 @@ impl Setup {
         let pending =
             ceremony::take(&self.identity.backend.records, scope, &challenge_hash, self.identity.backend.now()).await?;
         let PendingPasskey { id, details, ceremony } =
-            pending.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
-        let passkey = security_key::verify_registration(&ceremony, response)
-            .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
+            pending.ok_or(Refusal::BadRegistration(PasskeyError::NoCeremony))?;
+        let passkey = passkey::verify_registration(&ceremony, response)
+            .map_err(|error| UseCaseError::from_passkey_error(error, Refusal::BadRegistration))?;
         Ok(NewAdministrator { ticket: Secret::new(ticket.to_owned()), id, details, passkey })
     }
 
@@ -195,7 +191,7 @@ impl Setup {
         let signed_in_context = self.identity.sessions.account_context(context, new.id, now);
         let device = self.identity.sessions.new_device(new.id, &User::default(), &context.browser).await?;
         let outcome = self.commit(&signed_in_context, device, &new).await;
-        log_result(&signed_in_context, &security_key::KIND, AuthEvent::Enrolled, outcome)?;
+        log_result(&signed_in_context, &passkey::KIND, AuthEvent::Enrolled, outcome)?;
         let signed_in = self.identity.sessions.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(CompletedSignIn { is_new: true, ..signed_in })
     }
@@ -207,7 +203,7 @@ impl Setup {
         let key_name = default_name(&[], &new.passkey);
         let key = FactorRecord::confirmed(
             self.identity.backend.entropy.id(),
-            security_key::KIND,
+            passkey::KIND,
             key_name,
             new.passkey.write(),
             now,
@@ -229,7 +225,7 @@ impl Setup {
                 let mut edit = self.identity.editor.create(tx, new.id);
                 edit.user.account = Some(account);
                 edit.user.factors.push(email.clone());
-                assurance::add_factor(&mut edit.user, key.clone(), FactorLevel::Key, context.session.handle, now);
+                assurance::add_factor(&mut edit.user, key.clone(), FactorLevel::Passkey, context.session.handle, now);
                 // After a typo in the address, a stranger gets the next notification. Its link must not reach back to this key.
                 if let Some(account) = &mut edit.user.account {
                     account.changes.invalidate_links(now);
@@ -252,7 +248,7 @@ impl Setup {
         device: SignInDevice,
         key: &FactorRecord,
     ) -> Result<()> {
-        let proof = Proof { is_passkey_sign_in: true, ..Proof::new(key.id, FactorLevel::Key, effects.now) };
+        let proof = Proof { is_passkey_sign_in: true, ..Proof::new(key.id, FactorLevel::Passkey, effects.now) };
         let origin = Some(session_origin(context, device.handle));
         let entry = SessionEntry { handle: context.session.handle, proofs: vec![proof], origin };
         let epoch = user.sign_in_epoch().unwrap_or_default();

@@ -6,12 +6,13 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | [`gate`] | forward auth for other applications, app passwords |
+//! | [`forward_auth`] | forward auth for other applications, app passwords |
 //! | [`icons`] | the route of the applications' uploaded icons |
 //! | [`oidc`] | the OpenID provider |
 //! | [`radius`] | codes over RADIUS, for SSH servers and VPNs |
 //!
-//! Tests are beside the code, and in `app/tests/integration/sso`, `server/tests/http/sso` and `end2end/tests/sso`.
+//! Tests are beside the code, and in `app/tests/integration/organisation/sso`, `server/tests/http/organisation/sso` and
+//! `end2end/tests/sso`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]
@@ -20,7 +21,7 @@
 #[macro_use]
 extern crate postern_identity;
 
-pub mod gate;
+pub mod forward_auth;
 pub mod icons;
 pub mod oidc;
 pub mod radius;

@@ -19,7 +19,9 @@ use utoipa::ToSchema;
 #[strum(serialize_all = "kebab-case")]
 #[schema(as = OperationKind)]
 pub enum AccountAction {
-    Unblock,
+    #[serde(rename = "unblock")]
+    #[strum(to_string = "unblock", serialize = "unlock")]
+    Unlock,
     EndSessions,
     SignOutDevice,
     ResetFactors,
@@ -105,7 +107,7 @@ impl AccountAction {
             | Self::RecoveryLink
             | Self::Unlink
             | Self::Delete => false,
-            Self::Unblock
+            Self::Unlock
             | Self::EndSessions
             | Self::SignOutDevice
             | Self::OpenEnrolment

@@ -60,12 +60,12 @@ impl Administration {
         let accounts = self.accounts();
 
         match operation.action {
-            AccountAction::Unblock => accounts.unblock(account).await?,
+            AccountAction::Unlock => accounts.unlock(account).await?,
             AccountAction::EndSessions => accounts.end_all_sessions(account).await?,
             AccountAction::SignOutDevice => accounts.sign_out_device(account, parse(value, Field::Device)?).await?,
             AccountAction::ResetFactors => accounts.reset_factors(account).await?,
             AccountAction::RemoveFactor => accounts.remove_factor(account, parse(value, Field::Factor)?).await?,
-            AccountAction::ApproveKey => accounts.approve_key(account, value).await?,
+            AccountAction::ApproveKey => accounts.approve_passkey(account, value).await?,
             AccountAction::OpenEnrolment => accounts.open_enrolment_window(account).await?,
             AccountAction::RecoveryLink => {
                 return Ok(ActionOutcome::RecoveryLink(accounts.issue_recovery_link(account).await?));
@@ -100,7 +100,7 @@ impl Administration {
 
     /// Returns the address by which the use cases for invitations find an account.
     async fn invited_address(&self, account: AccountRef<'_>) -> Result<EmailAddress> {
-        self.caller().require(SupportAccounts)?;
+        self.require(SupportAccounts)?;
         let found = self.targets().find_account(account).await?;
         Ok(address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?)
     }

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction, TransactionBody};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{
     FactorId, FactorLevel, Issuer, Network, Permission, Refusal, Role, SessionContext, User, UserId,
 };
@@ -243,7 +243,7 @@ impl Admin {
     /// Returns an audit event by this admin.
     pub fn event(&self, action: Action) -> AuditEvent {
         let event = self.audit.event(action, self.identity.actor.clone(), self.identity.network);
-        AuditEvent { level: self.identity.key.map(|_| FactorLevel::Key.number()), ..event }
+        AuditEvent { level: self.identity.key.map(|_| FactorLevel::Passkey.number()), ..event }
     }
 }
 
@@ -252,5 +252,5 @@ fn help_desk_has(permission: Permission) -> bool {
 }
 
 pub fn step_up() -> AdminRefusal {
-    Refusal::StepUp { with: vec![security_key::KIND] }.into()
+    Refusal::StepUp { with: vec![passkey::KIND] }.into()
 }

@@ -1,5 +1,6 @@
 //! The entry to the use cases, for one admin.
 
+use std::ops::Deref;
 use std::sync::Arc;
 
 use http::request::Parts;
@@ -39,11 +40,21 @@ pub struct Dependencies {
 }
 
 /// Hands out the service of each area, bound to one admin. An area adds the method that builds its own.
+/// It also offers the checks of that [`Admin`].
 #[derive(Clone)]
 pub struct Administration {
     /// For the services of other areas. It checks no permission, so pages and routes must not use it.
     pub shared: Arc<Dependencies>,
-    admin: Admin,
+    /// The admin who calls the use cases.
+    pub admin: Admin,
+}
+
+impl Deref for Administration {
+    type Target = Admin;
+
+    fn deref(&self) -> &Admin {
+        &self.admin
+    }
 }
 
 impl Administration {
@@ -106,11 +117,6 @@ impl Administration {
             attempt.add(name.as_ref(), value.as_ref());
         }
         self
-    }
-
-    /// Returns the admin who calls the use cases.
-    pub const fn caller(&self) -> &Admin {
-        &self.admin
     }
 
     /// Returns the use cases for another admin, whom the caller has authenticated.

@@ -127,7 +127,7 @@ pub enum AdminRefusal {
         name: String,
     },
     /// Browsers would not send the gate's cookie.
-    GateNeedsHttps,
+    ForwardAuthNeedsHttps,
     /// The application is a public client, or behind a proxy.
     NoSecret,
     /// An application has at most two secrets.
@@ -325,7 +325,7 @@ impl AdminRefusal {
                 let reason = t!("application-radius-client-taken", client = client, name = name);
                 (BAD_SETTING, invalid_because("radius_clients", &reason))
             }
-            Self::GateNeedsHttps => (problems::HTTPS_REQUIRED, t!("admin-refusal-gate-needs-https")),
+            Self::ForwardAuthNeedsHttps => (problems::HTTPS_REQUIRED, t!("admin-refusal-gate-needs-https")),
             Self::NoSecret => (problems::NO_SECRET, t!("admin-refusal-no-secret")),
             Self::PreviousSecretExists => (problems::PREVIOUS_SECRET_EXISTS, t!("admin-refusal-previous-secret")),
             Self::NoPreviousSecret => (problems::NO_PREVIOUS_SECRET, t!("admin-refusal-no-previous-secret")),

@@ -1,5 +1,5 @@
-//! Administers the portal: its accounts, invitations, MFA API keys and audit log. The command line calls these use cases,
-//! and so do the console and the admin API, which reach them through `postern-management`.
+//! Administers the portal: its accounts, invitations, MFA API keys and audit log. The command line calls these use
+//! cases, and so do the console and the admin API, which reach them through `postern-management`.
 //!
 //! Each area is a folder with its service. Services come from an [`Administration`], which is bound to one [`Admin`].
 //!
@@ -19,8 +19,8 @@
 //! | `status_api` | [`LogFilters`] | the status routes, which take a password and no role |
 //! | [`upkeep`] | [`Upkeep`](upkeep::Upkeep) | background work on accounts: follow-ups, summarised failures, unused accounts |
 //!
-//! The areas share [`admin`], which checks permissions, [`targets`], which finds and saves accounts, and [`error`]. These
-//! and the other small modules are public, because the areas of `postern-management` are built from them too.
+//! The areas share [`admin`], which checks permissions, [`targets`], which finds and saves accounts, and [`error`].
+//! These and the other small modules are public, because the areas of `postern-management` are built from them too.
 //! [`checks`] lists what can be wrong with an installation.
 //!
 //! Tests are beside the code, and in `app/tests/integration/admin` and `server/tests/integration/cli`.

@@ -44,7 +44,7 @@ pub struct Targets {
 
 impl Administration {
     pub fn targets(&self) -> Targets {
-        Targets { admin: self.caller().clone(), shared: self.shared.clone() }
+        Targets { admin: self.admin.clone(), shared: self.shared.clone() }
     }
 }
 
@@ -124,8 +124,8 @@ impl Targets {
         Ok(id)
     }
 
-    /// Counts an invitation or a reminder against the limit of a mailbox. Call it before the first commit, and not again
-    /// after a conflict. An email that still has to wait for the admin's passkey is refused, and does not count.
+    /// Counts an invitation or a reminder against the limit of a mailbox. Call it before the first commit, and not
+    /// again after a conflict. An email that still has to wait for the admin's passkey is refused, and does not count.
     pub async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
         self.admin.require_assertion_if_needed()?;
         self.shared.emails.count_invitation(to).await?.or_refuse(|until| AdminRefusal::TooManyEmails { until })?;

@@ -14,7 +14,7 @@ use postern_identity::accounts::{
     AccountEditor, AccountPolicy, ActivityLog, UserRepository, address_of, announce_expiries, last_written, tables,
 };
 use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
-use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, Subject, merge_failures};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, AuditSubject, merge_failures};
 use postern_identity::email::EmailQueue;
 use postern_identity::people::{LifecycleState, People, PersonRow};
 use postern_identity::{AccountDeletion, ApiKeys, Backend, DeletionReason, Suspension};
@@ -184,22 +184,22 @@ impl Upkeep {
     }
 
     /// A failed attempt knows only the id or the address of its account.
-    async fn subject_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
+    async fn subject_of(&self, event: &AuditEvent) -> Result<Option<AuditSubject>, InternalError> {
         let now = self.backend.now();
         Ok(match (&event.subject, &event.address) {
             (Some(subject), _) => {
                 let user = self.repository.load_or_default(subject.id, now).await?;
-                Subject::new(subject.id, &user).or_else(|| Some(subject.clone()))
+                AuditSubject::new(subject.id, &user).or_else(|| Some(subject.clone()))
             }
             (None, Some(address)) => {
-                self.repository.find_by_address(address, now).await?.and_then(|it| Subject::new(it.id, &it.user))
+                self.repository.find_by_address(address, now).await?.and_then(|it| AuditSubject::new(it.id, &it.user))
             }
             (None, None) => None,
         })
     }
 
     /// Returns the account that a refused admin has named by its address, user name or id.
-    async fn target_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
+    async fn target_of(&self, event: &AuditEvent) -> Result<Option<AuditSubject>, InternalError> {
         let Some(text) = named_account(&event.values) else { return Ok(None) };
         let now = self.backend.now();
         let id = if let Ok(address) = text.parse::<EmailAddress>() {
@@ -211,7 +211,7 @@ impl Upkeep {
         };
 
         let Some(id) = id else { return Ok(None) };
-        Ok(Subject::new(id, &self.repository.load_or_default(id, now).await?))
+        Ok(AuditSubject::new(id, &self.repository.load_or_default(id, now).await?))
     }
 
     /// Dates back the email codes that were verified on a clock that was ahead, which rules that admit a domain refuse.

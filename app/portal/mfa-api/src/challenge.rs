@@ -4,12 +4,12 @@
 //! limit, and a stranger could use that limit up. So a challenge proves by itself that Postern has issued it, and nothing
 //! is written until a passkey has signed it.
 
-use postern_core::factor::security_key::{RelyingParty, Requirement};
-use postern_core::model::{KeyResponseError, SubjectId, Timestamp};
+use postern_core::factor::passkey::{RelyingParty, Requirement};
+use postern_core::model::{PasskeyError, SubjectId, Timestamp};
 use postern_core::rules::limits::CEREMONY_LIFETIME;
 use subtle::ConstantTimeEq as _;
 
-use super::records::Caller;
+use super::records::AuthenticatedKey;
 
 /// A challenge. On the wire it has 32 bytes, which are these fields in their order.
 pub(super) struct Challenge {
@@ -27,7 +27,7 @@ pub(super) struct Challenge {
 /// The sign-in for which a challenge is valid.
 #[derive(Clone, Copy)]
 pub(super) struct Audience<'a> {
-    pub caller: &'a Caller,
+    pub authenticated: &'a AuthenticatedKey,
     pub rp: &'a RelyingParty,
     /// `None` if a discoverable credential identifies the user.
     pub user: Option<&'a SubjectId>,
@@ -36,23 +36,23 @@ pub(super) struct Audience<'a> {
 impl Challenge {
     pub fn issue(audience: Audience<'_>, user_verification: Requirement) -> Self {
         let mut challenge = Self {
-            issued_at: audience.caller.now(),
+            issued_at: audience.authenticated.now(),
             requires_verification: user_verification == Requirement::Required,
             nonce: [0; 7],
             tag: [0; 16],
         };
-        audience.caller.records.entropy.fill(&mut challenge.nonce);
+        audience.authenticated.records.entropy.fill(&mut challenge.nonce);
         Self { tag: challenge.compute_tag(audience), ..challenge }
     }
 
     /// Parses the challenge of a response, and checks that it was issued for `audience` within the last 5 minutes. The
     /// caller must still check that it has not been used.
-    pub fn verify(bytes: &[u8], audience: Audience<'_>) -> Result<Self, KeyResponseError> {
+    pub fn verify(bytes: &[u8], audience: Audience<'_>) -> Result<Self, PasskeyError> {
         let is_valid = |challenge: &Self| {
             let is_genuine = bool::from(challenge.compute_tag(audience).ct_eq(&challenge.tag));
-            is_genuine && challenge.is_fresh(audience.caller)
+            is_genuine && challenge.is_fresh(audience.authenticated)
         };
-        Self::parse(bytes).filter(is_valid).ok_or(KeyResponseError::NoCeremony)
+        Self::parse(bytes).filter(is_valid).ok_or(PasskeyError::NoCeremony)
     }
 
     pub const fn requires_verification(&self) -> bool {
@@ -76,10 +76,10 @@ impl Challenge {
         })
     }
 
-    fn is_fresh(&self, caller: &Caller) -> bool {
-        let now = caller.now();
+    fn is_fresh(&self, authenticated: &AuthenticatedKey) -> bool {
+        let now = authenticated.now();
         // A restored store has forgotten which challenges were used.
-        let predates_restore = caller.backend().restored_at.is_some_and(|at| self.issued_at < at && at <= now);
+        let predates_restore = authenticated.backend().restored_at.is_some_and(|at| self.issued_at < at && at <= now);
         now.is_within(self.issued_at, CEREMONY_LIFETIME) && !predates_restore
     }
 
@@ -88,18 +88,18 @@ impl Challenge {
         [&self.issued_at.as_millis().to_be_bytes()[..], &[u8::from(self.requires_verification)], &self.nonce].concat()
     }
 
-    fn compute_tag(&self, Audience { caller, rp, user }: Audience<'_>) -> [u8; 16] {
+    fn compute_tag(&self, Audience { authenticated, rp, user }: Audience<'_>) -> [u8; 16] {
         // Suspending the API key changes its generation, which voids its challenges.
-        let generation = caller.code_generation().to_be_bytes();
+        let generation = authenticated.code_generation().to_be_bytes();
         let parts = [
             &self.authenticated_bytes()[..],
-            caller.api_key.id.as_bytes(),
+            authenticated.api_key.id.as_bytes(),
             &generation,
             rp.id.as_bytes(),
             rp.origin.as_bytes(),
             user.map_or(&[], |user| user.as_bytes()),
         ];
-        let mac = caller.backend().lookup.hash("MFA API challenge", &parts);
+        let mac = authenticated.backend().lookup.hash("MFA API challenge", &parts);
         std::array::from_fn(|index| mac[index])
     }
 }

@@ -13,7 +13,7 @@ use postern_identity::email::{self, ApiKeyAlert, DeliveryStatus, Envelope, Servi
 use postern_identity::{ApiKeys as _, CodeSlot, accounts, i18n};
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
-use super::records::{Caller, DAY, daily_emails, next_midnight};
+use super::records::{AuthenticatedKey, DAY, daily_emails, next_midnight};
 use super::service::MfaApi;
 use super::tables::{self, OutboxEntry};
 
@@ -44,21 +44,26 @@ impl MfaApi {
     /// # Errors
     ///
     /// `EmailNotAllowed`, `UuidInUse`, `MailOutage`, `DailyLimit`, `TooManySends` or `SendTooSoon`.
-    pub async fn send_email_code(&self, caller: &Caller, id: &SubjectId, to: &Recipient) -> Result<PendingEmailCode> {
-        let outcome = self.try_send(caller, id, to).await;
-        let (result, pending) = match caller.log_refusal(&KIND, Some(id), outcome)? {
+    pub async fn send_email_code(
+        &self,
+        authenticated: &AuthenticatedKey,
+        id: &SubjectId,
+        to: &Recipient,
+    ) -> Result<PendingEmailCode> {
+        let outcome = self.try_send(authenticated, id, to).await;
+        let (result, pending) = match authenticated.log_refusal(&KIND, Some(id), outcome)? {
             SendOutcome::Queued(pending) => ("asked", pending),
             SendOutcome::Repeated(pending) => ("repeated", pending),
         };
 
-        caller.log(&KIND, Some(id), result, None);
+        authenticated.log(&KIND, Some(id), result, None);
         Ok(pending)
     }
 
     /// Stores the code, queues the email and updates the rate limit counters in one transaction. Concurrent duplicate
     /// requests therefore send one email, and a request that fails does not count against any limit.
-    async fn try_send(&self, caller: &Caller, id: &SubjectId, to: &Recipient) -> Result<SendOutcome> {
-        let api_key = &caller.api_key;
+    async fn try_send(&self, authenticated: &AuthenticatedKey, id: &SubjectId, to: &Recipient) -> Result<SendOutcome> {
+        let api_key = &authenticated.api_key;
         let (service, per_day) = match &api_key.email_permission {
             Some(permission) => (permission.service.as_str(), permission.per_day),
             // In the demo, every API key may send codes, because emails are only displayed and never delivered.
@@ -75,7 +80,7 @@ impl MfaApi {
             limit: if to.is_known_browser { per_day } else { limit_for_new_browsers(per_day) },
             expires_at: now + 2 * DAY,
         };
-        let slot = caller.code_slot(id);
+        let slot = authenticated.code_slot(id);
 
         loop {
             // Two identical requests may race, and the winner may use up a rate limit. The loser should get the
@@ -85,7 +90,7 @@ impl MfaApi {
                 if tx.is_retry() { self.check_limits(api_key, &limits, &quota, now).await } else { Ok(()) };
 
             let usable = slot.get_usable(&mut tx).await?;
-            let number = caller.next_email_number(&mut tx, id, &to.address).await?;
+            let number = authenticated.next_email_number(&mut tx, id, &to.address).await?;
             if let Some(recent) = usable.as_ref().filter(|pending| now < pending.resend_at(now)) {
                 return Ok(SendOutcome::Repeated(recent.clone()));
             }
@@ -100,10 +105,10 @@ impl MfaApi {
             }
 
             let (code, pending) = slot.extend_or_replace(&mut tx, usable, &to.address).await?;
-            let request = caller.stage_delivery(&mut tx, id, number, &pending)?;
+            let request = authenticated.stage_delivery(&mut tx, id, number, &pending)?;
             let email = i18n::with_language(to.language, || self.render(service, code.expose(), &pending));
             self.identity.emails.stage_for_service(&mut tx, request, email, &limits)?;
-            caller.stage_outbox_entry(&mut tx, &to.address, &OutboxEntry { uuid: *id, code })?;
+            authenticated.stage_outbox_entry(&mut tx, &to.address, &OutboxEntry { uuid: *id, code })?;
             tx.count_quota(quota.clone());
 
             if tx.commit().await?.is_done() {
@@ -163,7 +168,7 @@ const fn limit_for_new_browsers(per_day: u32) -> u32 {
     per_day - per_day / 5
 }
 
-impl Caller {
+impl AuthenticatedKey {
     /// Consumes a code, and returns the address that it was sent to.
     ///
     /// # Errors

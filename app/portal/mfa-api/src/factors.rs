@@ -1,17 +1,17 @@
 //! TOTP, WebAuthn and FIDO U2F operations on an API key's users. WebAuthn authentication is in the `login` module.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
+use postern_core::engine::ceremony::{self, CeremonyKind, PasskeyAttempt};
 use postern_core::factor::otpauth::{Provisioning, checked_label_name, default_account, default_issuer};
-use postern_core::factor::security_key::u2f::{self, AppId, RawRegisterResponse, RawSignResponse};
-use postern_core::factor::security_key::{
+use postern_core::factor::passkey::u2f::{self, AppId, RawRegisterResponse, RawSignResponse};
+use postern_core::factor::passkey::{
     self, AuthenticatorSelection, CreationChallengeResponse, RegistrationCeremony, RegistrationResponse, RelyingParty,
     State, UserEntity, usable_credentials,
 };
 use postern_core::factor::{Submission, totp};
 use postern_core::model::Refusal::{BadAssertion, BadRegistration};
 use postern_core::model::{
-    Code, FactorRecord, KeyResponseError, NextAttempt, Refusal, RequestField, SubjectId, Timestamp, User,
+    Code, FactorRecord, NextAttempt, PasskeyError, Refusal, RequestField, SubjectId, Timestamp, User,
 };
 use postern_core::rules::limits;
 use postern_core::rules::throttle::ThrottleState;
@@ -19,8 +19,8 @@ use postern_core::{engine, metrics};
 use sha2::{Digest, Sha256};
 
 use super::error::{Result, UseCaseError, shared_refusal};
-use super::records::Caller;
-use super::tables::UserKind::{SecurityKeys, Totp};
+use super::records::AuthenticatedKey;
+use super::tables::UserKind::{Passkeys, Totp};
 use super::user::ApiKeyUser;
 
 /// A new user with an unconfirmed TOTP secret.
@@ -58,13 +58,13 @@ impl CredentialId {
 
 /// A user's security key, with the times of its registration and last use.
 #[derive(Debug)]
-pub struct RegisteredKey {
+pub struct RegisteredPasskey {
     pub(super) key: State,
     pub(super) added_at: Timestamp,
     pub(super) last_used_at: Option<Timestamp>,
 }
 
-impl Caller {
+impl AuthenticatedKey {
     /// Creates a user with a pending TOTP enrolment, which expires unless confirmed.
     ///
     /// # Errors
@@ -127,7 +127,7 @@ impl Caller {
     /// # Errors
     ///
     /// `NotEnrolled` if there is no such user.
-    pub async fn unblock_totp(&self, id: &SubjectId) -> Result<()> {
+    pub async fn unlock_totp(&self, id: &SubjectId) -> Result<()> {
         let user = self.user(Totp, id).await?;
         user.load(&mut user.update()).await?;
         user.attempts().reset().await?;
@@ -156,9 +156,9 @@ impl Caller {
         id: Option<SubjectId>,
     ) -> Result<(SubjectId, CreationChallengeResponse)> {
         let id = id.unwrap_or_else(|| self.records.entropy.id());
-        let user = self.user(SecurityKeys, &id).await?;
+        let user = self.user(Passkeys, &id).await?;
         let mut keys = user.keys_or_create(id).await?;
-        if keys.len() >= limits::MAX_KEYS {
+        if keys.len() >= limits::MAX_PASSKEYS {
             return Err(Refusal::TooManyCredentials.into());
         }
 
@@ -188,16 +188,16 @@ impl Caller {
         response: &RegistrationResponse,
     ) -> Result<CredentialId> {
         let attempt = async {
-            let user = self.user(SecurityKeys, id).await?;
+            let user = self.user(Passkeys, id).await?;
             let hash = response.challenge_hash().map_err(BadRegistration)?;
             let slot = (user.key.slot(), CeremonyKind::Registration);
             let state = ceremony::take::<RegistrationCeremony>(&self.records, slot, &hash, self.now()).await?;
-            let state = state.ok_or(BadRegistration(KeyResponseError::NoCeremony))?;
+            let state = state.ok_or(BadRegistration(PasskeyError::NoCeremony))?;
             check_relying_party(&state.rp, rp).map_err(BadRegistration)?;
-            let key = security_key::verify_registration(&state, response);
-            self.add_key(&user, key.map_err(|error| UseCaseError::from_key_error(error, BadRegistration))?).await
+            let key = passkey::verify_registration(&state, response);
+            self.add_key(&user, key.map_err(|error| UseCaseError::from_passkey_error(error, BadRegistration))?).await
         };
-        self.record_attempt(&security_key::KIND, Some(id), attempt.await).await
+        self.record_attempt(&passkey::KIND, Some(id), attempt.await).await
     }
 
     /// Returns a user's WebAuthn and U2F keys for all relying parties, oldest first.
@@ -205,11 +205,11 @@ impl Caller {
     /// # Errors
     ///
     /// `NotEnrolled` if there is no such user.
-    pub async fn list_keys(&self, id: &SubjectId) -> Result<Vec<RegisteredKey>> {
-        let user = self.user(SecurityKeys, id).await?;
+    pub async fn list_keys(&self, id: &SubjectId) -> Result<Vec<RegisteredPasskey>> {
+        let user = self.user(Passkeys, id).await?;
         let user_record = user.load(&mut user.update()).await?;
         let read = |&FactorRecord { ref state, added_at, last_used_at, .. }: &FactorRecord| {
-            State::read(state).map(|key| RegisteredKey { key, added_at, last_used_at })
+            State::read(state).map(|key| RegisteredPasskey { key, added_at, last_used_at })
         };
         Ok(user_record.factors.iter().map(read).collect::<Result<_, _>>()?)
     }
@@ -220,7 +220,7 @@ impl Caller {
     ///
     /// `NotEnrolled` if there is no such user.
     pub async fn remove_keys(&self, id: &SubjectId) -> Result<()> {
-        self.user(SecurityKeys, id).await?.remove().await
+        self.user(Passkeys, id).await?.remove().await
     }
 
     /// Deletes a user and all their security keys. Unlike [`remove_keys`](Self::remove_keys), succeeds if the user does
@@ -246,7 +246,7 @@ impl Caller {
             _ => CredentialId(key.credential_id.clone()).hash() == hash,
         };
 
-        let user = self.user(SecurityKeys, id).await?;
+        let user = self.user(Passkeys, id).await?;
         let mut update = user.update();
         loop {
             let mut user_record = user.load(&mut update).await?;
@@ -258,7 +258,7 @@ impl Caller {
             if !others.is_empty() {
                 user_record.factors.retain(|factor| !State::read(&factor.state).is_ok_and(|key| matches(&key)));
                 if user.save(&update, &user_record).await?.is_done() {
-                    self.log(&security_key::KIND, Some(id), "removed", None);
+                    self.log(&passkey::KIND, Some(id), "removed", None);
                     user.release_credentials(&removed).await;
                     return Ok(());
                 }
@@ -275,7 +275,7 @@ impl Caller {
     /// `InvalidCredentials` if the API key was disabled or rotated after it authenticated this request.
     pub async fn begin_u2f(&self, app_id: AppId) -> Result<(SubjectId, u2f::Ceremony)> {
         let id = self.records.entropy.id();
-        let user = ApiKeyUser::new(self, SecurityKeys, &id);
+        let user = ApiKeyUser::new(self, Passkeys, &id);
         user.create(&User::new_subject(id)).await?;
         Ok((id, self.u2f_ceremony(&user, CeremonyKind::U2fRegistration, app_id).await?))
     }
@@ -287,15 +287,15 @@ impl Caller {
     /// Same as [`finish_registration`](Self::finish_registration).
     pub async fn finish_u2f(&self, id: &SubjectId, response: &RawRegisterResponse) -> Result<CredentialId> {
         let attempt = async {
-            let user = self.user(SecurityKeys, id).await?;
+            let user = self.user(Passkeys, id).await?;
             let hash = response.challenge_hash().map_err(BadRegistration)?;
             let slot = (user.key.slot(), CeremonyKind::U2fRegistration);
             let state = ceremony::take(&self.records, slot, &hash, self.now()).await?;
-            let state = state.ok_or(BadRegistration(KeyResponseError::NoCeremony))?;
+            let state = state.ok_or(BadRegistration(PasskeyError::NoCeremony))?;
             let key = u2f::verify_registration(&state, &self.user_handle(id), response).map_err(BadRegistration)?;
             self.add_key(&user, key).await
         };
-        self.record_attempt(&security_key::KIND, Some(id), attempt.await).await
+        self.record_attempt(&passkey::KIND, Some(id), attempt.await).await
     }
 
     /// Begins a U2F authentication. Returns the key handle and the challenge.
@@ -304,8 +304,8 @@ impl Caller {
     ///
     /// `TooManyChallenges`, or `NotEnrolled` if the user has no U2F key.
     pub async fn begin_u2f_sign(&self, id: &SubjectId) -> Result<(CredentialId, u2f::Ceremony)> {
-        let user = self.user(SecurityKeys, id).await?;
-        let key = user.security_keys().await?.into_iter().find_map(|key| Some((key.app_id?, key.credential_id)));
+        let user = self.user(Passkeys, id).await?;
+        let key = user.passkeys().await?.into_iter().find_map(|key| Some((key.app_id?, key.credential_id)));
         let (app_id, handle) = key.ok_or(Refusal::NotEnrolled)?;
         Ok((CredentialId(handle), self.u2f_ceremony(&user, CeremonyKind::U2fAuthentication, app_id).await?))
     }
@@ -318,17 +318,17 @@ impl Caller {
     pub async fn finish_u2f_sign(&self, id: &SubjectId, response: &RawSignResponse) -> Result<()> {
         let attempt = async {
             let now = self.now();
-            let user = self.user(SecurityKeys, id).await?;
+            let user = self.user(Passkeys, id).await?;
             let hash = response.challenge_hash().map_err(BadAssertion)?;
             let slot = (user.key.slot(), CeremonyKind::U2fAuthentication);
             let loaded = engine::load_uncounted(&user, now).await?;
-            let KeyAttempt { attempt, keys, ceremony } =
-                ceremony::begin_key_attempt(&user, loaded, slot, &hash, is_u2f, now).await?;
+            let PasskeyAttempt { attempt, keys, ceremony } =
+                ceremony::begin_passkey_attempt(&user, loaded, slot, &hash, is_u2f, now).await?;
             let assertion = u2f::verify_sign(&ceremony, keys.first().ok_or(Refusal::NotEnrolled)?, response)
-                .map_err(|error| UseCaseError::from_key_error(error, BadAssertion))?;
-            engine::verify(&user, &security_key::KIND, &Submission::Assertion(&assertion), attempt, now).await
+                .map_err(|error| UseCaseError::from_passkey_error(error, BadAssertion))?;
+            engine::verify(&user, &passkey::KIND, &Submission::Assertion(&assertion), attempt, now).await
         };
-        self.record_attempt(&security_key::KIND, Some(id), attempt.await).await.map(drop)
+        self.record_attempt(&passkey::KIND, Some(id), attempt.await).await.map(drop)
     }
 
     /// Deletes a U2F user.
@@ -337,8 +337,8 @@ impl Caller {
     ///
     /// `NotEnrolled` if there is no such user, or all their keys were registered through WebAuthn.
     pub async fn remove_u2f(&self, id: &SubjectId) -> Result<()> {
-        let user = self.user(SecurityKeys, id).await?;
-        let keys = user.security_keys().await?;
+        let user = self.user(Passkeys, id).await?;
+        let keys = user.passkeys().await?;
         if keys.is_empty() || keys.iter().any(is_u2f) { user.remove().await } else { Err(Refusal::NotEnrolled.into()) }
     }
 
@@ -351,7 +351,7 @@ impl Caller {
 
     async fn add_key(&self, user: &ApiKeyUser<'_>, key: State) -> Result<CredentialId> {
         let id = self.records.entropy.id();
-        let factor = FactorRecord::confirmed(id, security_key::KIND, String::new(), key.write(), self.now());
+        let factor = FactorRecord::confirmed(id, passkey::KIND, String::new(), key.write(), self.now());
 
         user.reserve_credential(&key).await?;
         let is_first = user.change(|user_record| {
@@ -359,7 +359,7 @@ impl Caller {
             if keys.iter().any(|other| other.credential_id == key.credential_id) {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
-            if keys.len() >= limits::MAX_KEYS {
+            if keys.len() >= limits::MAX_PASSKEYS {
                 return Err(Refusal::TooManyCredentials.into());
             }
 
@@ -368,7 +368,7 @@ impl Caller {
         });
 
         if is_first.await? {
-            self.slot.record_usage(SecurityKeys.counter(), 1).await;
+            self.slot.record_usage(Passkeys.counter(), 1).await;
         }
         Ok(CredentialId(key.credential_id))
     }
@@ -388,10 +388,6 @@ pub(super) fn is_usable_for(key: &State, rp: &RelyingParty) -> bool {
     is_u2f(key) || key.rp_id == rp.id
 }
 
-fn check_relying_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyResponseError> {
-    if expected.id == actual.id && expected.origin == actual.origin {
-        Ok(())
-    } else {
-        Err(KeyResponseError::RpIdMismatch)
-    }
+fn check_relying_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), PasskeyError> {
+    if expected.id == actual.id && expected.origin == actual.origin { Ok(()) } else { Err(PasskeyError::RpIdMismatch) }
 }

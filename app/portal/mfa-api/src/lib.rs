@@ -2,7 +2,7 @@
 //! secret. Its user records are encrypted with keys derived from that secret, so Postern cannot read them on its own.
 //!
 //! [`MfaApi`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields a
-//! [`Caller`], which enrols and verifies its users' factors.
+//! [`AuthenticatedKey`], which enrols and verifies its users' factors.
 //!
 //! Every function that uses the store fails if the store is unavailable. The `# Errors` sections omit this case.
 //!
@@ -47,7 +47,7 @@ mod user;
 
 pub use email_codes::Recipient;
 pub use error::{MfaApiRefusal, Result, UseCaseError};
-pub use factors::{CeremonyParams, CredentialId, RegisteredKey, TotpEnrolment};
+pub use factors::{CeremonyParams, CredentialId, RegisteredPasskey, TotpEnrolment};
 pub use issuing::ShownSecret;
 pub use login::{Login, LoginKind, LoginParams};
 pub use ownership::Ownership;
@@ -56,7 +56,7 @@ pub use pages::samples::samples;
 pub use portable::{
     Export, ImportSummary, PortableApiKey, PortableKeys, PortableTotp, PortableUser, SkippedItem, merge_users,
 };
-pub use records::Caller;
+pub use records::AuthenticatedKey;
 pub use recovery::{AddedFactor, AdminRotation, Review};
 pub use rotation::Initiator;
 pub use service::{ApiCredentials, ApiKeySummary, MfaApi, OwnedApiKey};

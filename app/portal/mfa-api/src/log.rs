@@ -6,10 +6,10 @@ use postern_core::model::{FactorKind, Refusal, SubjectId};
 use postern_web::api::{Problem, ToProblem as _};
 
 use super::error::{MfaApiRefusal, Result, UseCaseError, shared_refusal};
-use super::records::Caller;
+use super::records::AuthenticatedKey;
 use super::tables::FAILURES;
 
-impl Caller {
+impl AuthenticatedKey {
     /// Records a verification attempt in the log, the metrics and the API key's counters. Returns `outcome` unchanged.
     pub(super) async fn record_attempt<T>(
         &self,

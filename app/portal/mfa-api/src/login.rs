@@ -5,21 +5,21 @@
 //! out.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::ceremony::KeyAttempt;
+use postern_core::engine::ceremony::PasskeyAttempt;
 use postern_core::engine::{self, CountedAttempt};
 use postern_core::factor::Submission;
-use postern_core::factor::security_key::{
+use postern_core::factor::passkey::{
     AuthenticationCeremony, AuthenticationResponse, KIND, LibraryError, RelyingParty, RequestChallengeResponse,
     Requirement, State, usable_credentials,
 };
 use postern_core::model::Refusal::BadAssertion;
-use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_core::model::{PasskeyError, Refusal, SubjectId};
 
 use super::challenge::{Audience, Challenge};
 use super::error::{Result, shared_refusal};
 use super::factors::{CredentialId, is_usable_for};
-use super::records::Caller;
-use super::tables::UserKind::SecurityKeys;
+use super::records::AuthenticatedKey;
+use super::tables::UserKind::Passkeys;
 use super::user::ApiKeyUser;
 
 /// Caller-supplied parameters for a WebAuthn authentication.
@@ -85,7 +85,7 @@ struct Claimant<'a> {
     keys: Vec<State>,
 }
 
-impl Caller {
+impl AuthenticatedKey {
     /// Begins a WebAuthn authentication, without storing anything. If `params` specifies a user, that user's legacy U2F
     /// keys are accepted too.
     ///
@@ -100,13 +100,13 @@ impl Caller {
         let LoginParams { rp, user, user_verification } = params;
         let mut keys = Vec::new();
         if let Some(id) = user {
-            keys = self.user(SecurityKeys, id).await?.security_keys().await?;
+            keys = self.user(Passkeys, id).await?.passkeys().await?;
             if !keys.iter().any(|key| is_usable_for(key, rp)) {
                 return Err(Refusal::NotEnrolled.into());
             }
         }
 
-        let audience = Audience { caller: self, rp, user: user.as_ref() };
+        let audience = Audience { authenticated: self, rp, user: user.as_ref() };
         let (_, mut options) = begin_ceremony(audience, &keys, *user_verification)?;
         options.public_key.challenge = Challenge::issue(audience, *user_verification).to_bytes();
         Ok(options)
@@ -127,7 +127,7 @@ impl Caller {
         user_verification: Requirement,
         response: &AuthenticationResponse,
     ) -> Result<Login> {
-        let audience = Audience { caller: self, rp, user: kind.user() };
+        let audience = Audience { authenticated: self, rp, user: kind.user() };
         let claimant = self.find_claimant(audience, response).await;
         let id = kind.user().copied().or_else(|| claimant.as_ref().ok().map(|claimant| claimant.id));
 
@@ -138,14 +138,14 @@ impl Caller {
 
         let mut outcome = attempt.await;
         if kind.user().is_none() && shared_refusal(&outcome) == Some(&Refusal::NotEnrolled) {
-            outcome = Err(BadAssertion(KeyResponseError::UnknownKey).into());
+            outcome = Err(BadAssertion(PasskeyError::UnknownKey).into());
         }
         self.record_attempt(&KIND, id.as_ref(), outcome).await
     }
 
     async fn find_claimant(&self, audience: Audience<'_>, response: &AuthenticationResponse) -> Result<Claimant<'_>> {
         let user = match audience.user {
-            Some(id) => Some(self.user(SecurityKeys, id).await?),
+            Some(id) => Some(self.user(Passkeys, id).await?),
             None => self.user_with_credential(&audience.rp.id, response.credential_id()).await?,
         };
         let user = user.ok_or(Refusal::NotEnrolled)?;
@@ -169,10 +169,10 @@ impl Caller {
         let user_verification = if issued.requires_verification() { Requirement::Required } else { user_verification };
         let ceremony = begin_ceremony(audience, &keys, user_verification)?.0.with_challenge(challenge)?;
 
-        let key_attempt = KeyAttempt { attempt: loaded, keys, ceremony };
+        let key_attempt = PasskeyAttempt { attempt: loaded, keys, ceremony };
         let (assertion, key) = key_attempt.verify_assertion(response)?;
         if audience.user.is_none() && !key.verified_at_registration {
-            return Err(BadAssertion(KeyResponseError::RegisteredUnverified).into());
+            return Err(BadAssertion(PasskeyError::RegisteredUnverified).into());
         }
 
         self.consume_challenge(challenge, &user.key, &assertion.credential_id).await?;
@@ -195,7 +195,7 @@ fn begin_ceremony(
 }
 
 /// Returns the challenge that a response claims to have signed. It must be the `expected` one, if there is one.
-fn signed_challenge(response: &AuthenticationResponse, expected: Option<&[u8]>) -> Result<Vec<u8>, KeyResponseError> {
+fn signed_challenge(response: &AuthenticationResponse, expected: Option<&[u8]>) -> Result<Vec<u8>, PasskeyError> {
     let challenge = BASE64URL_NOPAD.decode(response.signed_data()?.challenge.as_bytes()).ok();
-    challenge.filter(|signed| expected.is_none_or(|expected| signed == expected)).ok_or(KeyResponseError::NoCeremony)
+    challenge.filter(|signed| expected.is_none_or(|expected| signed == expected)).ok_or(PasskeyError::NoCeremony)
 }

@@ -6,13 +6,13 @@ use postern_core::factor::email_code::MAX_LIFETIME;
 use postern_core::model::EmailAddress;
 use postern_core::port::LogEntry;
 
-use super::records::Caller;
+use super::records::AuthenticatedKey;
 use super::tables::{self, OutboxEntry};
 
 /// The maximum number of emails in an outbox. Large enough for parallel tests that use the same address.
 const MAX_EMAILS: usize = 100;
 
-impl Caller {
+impl AuthenticatedKey {
     /// Returns the codes that this API key has sent to an address, newest first, or `None` outside a demo.
     pub async fn outbox(&self, to: &EmailAddress) -> Result<Option<Vec<OutboxEntry>>, InternalError> {
         if !self.backend().settings.is_demo {

@@ -10,20 +10,20 @@ use futures::future::join_all;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, RecordKey, none_if_refused};
 use postern_core::factor::otpauth::checked_label_name;
-use postern_core::factor::security_key::{Bytes, PortableKey, State, usable_credentials};
+use postern_core::factor::passkey::{Bytes, PortablePasskey, State, usable_credentials};
 use postern_core::factor::setup_key;
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{
     Activation, ApiKey, ApiKeyOptions, ApiKeyRecord, EmailAddress, FactorRecord, FactorState, Network, Refusal,
     RequestField, Secret, SubjectId, Timestamp, User,
 };
-use postern_core::rules::limits::MAX_KEYS;
+use postern_core::rules::limits::MAX_PASSKEYS;
 use postern_identity::audit::Actor;
 use serde::{Deserialize, Serialize};
 use strum::IntoEnumIterator as _;
 
 use super::error::{MfaApiRefusal, Result};
-use super::records::Caller;
+use super::records::AuthenticatedKey;
 use super::secrets::{DerivedKeys, verifier};
 use super::service::{ApiCredentials, MfaApi};
 use super::tables::UserKind;
@@ -101,14 +101,14 @@ pub struct PortableKeys {
     /// The ID by which the service refers to the user. Must not be the nil UUID.
     pub uuid: SubjectId,
     /// The user's credentials. An import keeps at most 20, and reports the rest as skipped.
-    pub keys: Vec<PortableKey>,
+    pub keys: Vec<PortablePasskey>,
 }
 
 /// An export in progress. Call [`next_page`](Self::next_page) until it returns `None`.
 pub struct Export {
     /// The metadata for the first line of the export file.
     pub api_key: PortableApiKey,
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     /// Where the users that have not been exported yet are stored.
     remaining: Vec<RecordKey<User>>,
 }
@@ -119,8 +119,8 @@ impl Export {
         if self.remaining.is_empty() {
             return Ok(None);
         }
-        let now = self.caller.now();
-        let records = &self.caller.records;
+        let now = self.authenticated.now();
+        let records = &self.authenticated.records;
         let page = self.remaining.split_off(self.remaining.len().saturating_sub(PAGE_SIZE));
         let users = page.into_iter().map(|key| async move {
             let found = InternalError::skip_unreadable(records.load::<User>(&key, now).await)?;
@@ -154,7 +154,7 @@ pub struct SkippedItem {
 }
 
 impl SkippedItem {
-    fn passkey(uuid: SubjectId, key: &PortableKey, reason: &str) -> Self {
+    fn passkey(uuid: SubjectId, key: &PortablePasskey, reason: &str) -> Self {
         Self { uuid, why: format!("passkey {}: {reason}", BASE64URL_NOPAD.encode(&key.id.0)) }
     }
 }
@@ -176,16 +176,21 @@ impl MfaApi {
     /// `InvalidCredentials`; `RotatedElsewhere` or `RotationUnfinished` if the API key is part of a rotation.
     pub async fn begin_export(&self, credentials: ApiCredentials<'_>) -> Result<Export> {
         let (verified, _) = self.verify(Network::LOCAL, credentials).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
-        let caller = ensure_not_rotating(verified).await?;
+        let authenticated = ensure_not_rotating(verified).await?;
 
         let mut remaining = Vec::new();
         for kind in UserKind::iter() {
-            remaining
-                .extend(caller.user_slots(kind).await?.iter().map(|slot| ApiKeyUser::in_slot(&caller, kind, slot).key));
+            remaining.extend(
+                authenticated
+                    .user_slots(kind)
+                    .await?
+                    .iter()
+                    .map(|slot| ApiKeyUser::in_slot(&authenticated, kind, slot).key),
+            );
         }
-        let ApiKeyRecord { key, address: email, activated, options, .. } = caller.api_key.clone();
+        let ApiKeyRecord { key, address: email, activated, options, .. } = authenticated.api_key.clone();
         let verifier = activated.map(|activation| Bytes(activation.verifier.to_vec()));
-        Ok(Export { api_key: PortableApiKey { key, email, verifier, options }, caller, remaining })
+        Ok(Export { api_key: PortableApiKey { key, email, verifier, options }, authenticated, remaining })
     }
 
     /// Imports users into an API key. If the key does not exist, it is created from `api_key`. Existing users are left
@@ -204,8 +209,8 @@ impl MfaApi {
         dry_run: bool,
         actor: &Actor,
     ) -> Result<ImportSummary> {
-        let caller = match self.verify_enabled(Network::LOCAL, credentials).await? {
-            Some((caller, _)) => ensure_not_rotating(caller).await?,
+        let authenticated = match self.verify_enabled(Network::LOCAL, credentials).await? {
+            Some((authenticated, _)) => ensure_not_rotating(authenticated).await?,
             None => {
                 self.import_api_key(credentials, api_key.ok_or(MfaApiRefusal::UnknownApiKey)?, dry_run, actor).await?
             }
@@ -216,7 +221,7 @@ impl MfaApi {
         let mut users = users.into_iter();
 
         while users.len() > 0 {
-            let imports = users.by_ref().take(CONCURRENCY).map(|user| import_user(&caller, user, dry_run));
+            let imports = users.by_ref().take(CONCURRENCY).map(|user| import_user(&authenticated, user, dry_run));
 
             let mut batch = ImportSummary::default();
             let mut outcome = Ok(());
@@ -227,9 +232,9 @@ impl MfaApi {
                 }
             }
 
-            for (kind, count) in [(UserKind::Totp, batch.totp), (UserKind::SecurityKeys, batch.webauthn)] {
+            for (kind, count) in [(UserKind::Totp, batch.totp), (UserKind::Passkeys, batch.webauthn)] {
                 if count > 0 && !dry_run {
-                    caller.slot.record_usage(kind.counter(), count.cast_signed()).await;
+                    authenticated.slot.record_usage(kind.counter(), count.cast_signed()).await;
                 }
             }
             outcome?;
@@ -245,7 +250,7 @@ impl MfaApi {
         portable: &PortableApiKey,
         dry_run: bool,
         actor: &Actor,
-    ) -> Result<Caller> {
+    ) -> Result<AuthenticatedKey> {
         let key: ApiKey = credentials.key.parse().map_err(|_| MfaApiRefusal::InvalidCredentials)?;
         let secret = credentials.secret.parse().map_err(|_| MfaApiRefusal::InvalidCredentials)?;
         let slot = self.slot(key.as_str());
@@ -267,16 +272,16 @@ impl MfaApi {
         if !dry_run {
             tracing::info!(target: "postern::auth", api_key_id = %api_key.id, result = "imported", "API key");
         }
-        Ok(Caller::new(&self.identity.factors, slot, api_key, DerivedKeys::new(&secret), Network::LOCAL))
+        Ok(AuthenticatedKey::new(&self.identity.factors, slot, api_key, DerivedKeys::new(&secret), Network::LOCAL))
     }
 }
 
-async fn ensure_not_rotating(mut caller: Caller) -> Result<Caller> {
-    if caller.api_key.rotated.is_some() {
+async fn ensure_not_rotating(mut authenticated: AuthenticatedKey) -> Result<AuthenticatedKey> {
+    if authenticated.api_key.rotated.is_some() {
         return Err(MfaApiRefusal::RotatedElsewhere.into());
     }
-    caller.load_source().await?;
-    if caller.source.is_some() { Err(MfaApiRefusal::RotationUnfinished.into()) } else { Ok(caller) }
+    authenticated.load_source().await?;
+    if authenticated.source.is_some() { Err(MfaApiRefusal::RotationUnfinished.into()) } else { Ok(authenticated) }
 }
 
 /// Merges import records that have the same user UUID, because a file may have one record per passkey.
@@ -285,7 +290,7 @@ async fn ensure_not_rotating(mut caller: Caller) -> Result<Caller> {
 /// one.
 pub fn merge_users(records: Vec<PortableUser>) -> (Vec<PortableUser>, Vec<SkippedItem>) {
     let mut totp_users = BTreeMap::new();
-    let mut key_users: BTreeMap<SubjectId, Vec<PortableKey>> = BTreeMap::new();
+    let mut key_users: BTreeMap<SubjectId, Vec<PortablePasskey>> = BTreeMap::new();
     let mut owners = HashMap::new();
     let mut left_out = Vec::new();
 
@@ -315,7 +320,7 @@ pub fn merge_users(records: Vec<PortableUser>) -> (Vec<PortableUser>, Vec<Skippe
                         Some(owner) if *owner != uuid => skip(HAS_OTHER_OWNER),
                         Some(_) if kept.contains(&key) => {}
                         Some(_) => skip("an earlier record has other values for it"),
-                        None if kept.len() == MAX_KEYS => skip(&format!("a user can have {MAX_KEYS} passkeys")),
+                        None if kept.len() == MAX_PASSKEYS => skip(&format!("a user can have {MAX_PASSKEYS} passkeys")),
                         None => {
                             owners.insert(credential, uuid);
                             kept.push(key);
@@ -333,11 +338,11 @@ pub fn merge_users(records: Vec<PortableUser>) -> (Vec<PortableUser>, Vec<Skippe
 /// Imports one user, replacing any unfinished enrolment.
 ///
 /// A user who is already enrolled is left unchanged, so that a repeated import cannot restore removed passkeys.
-async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {
+async fn import_user(authenticated: &AuthenticatedKey, portable: PortableUser, dry_run: bool) -> Result<ImportSummary> {
     let uuid = portable.uuid();
-    let now = caller.now();
+    let now = authenticated.now();
     let is_totp = matches!(portable, PortableUser::Totp(_));
-    let user = ApiKeyUser::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
+    let user = ApiKeyUser::new(authenticated, if is_totp { UserKind::Totp } else { UserKind::Passkeys }, &uuid);
 
     let mut update = user.update();
     loop {
@@ -351,7 +356,7 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
             return Ok(ImportSummary { existing: is_complete.into(), left_out, ..ImportSummary::default() });
         }
 
-        let entropy = &caller.records.entropy;
+        let entropy = &authenticated.records.entropy;
         let factor = |state| FactorRecord::confirmed(entropy.id(), user.kind.factor(), String::new(), state, now);
         let user_record = User { factors: states.into_iter().map(factor).collect(), ..User::new_subject(uuid) };
         if dry_run || user.try_create(&update, &user_record).await?.is_done() {
@@ -457,6 +462,6 @@ fn export_user(user_record: &User) -> Result<Option<PortableUser>, InternalError
         })));
     }
 
-    let keys: Vec<_> = usable_credentials(user_record)?.iter().map(PortableKey::from).collect();
+    let keys: Vec<_> = usable_credentials(user_record)?.iter().map(PortablePasskey::from).collect();
     Ok((!keys.is_empty()).then_some(PortableUser::Webauthn(PortableKeys { uuid, keys })))
 }

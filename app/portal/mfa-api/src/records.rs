@@ -9,7 +9,7 @@ use std::time::Duration;
 use postern_core::engine::{AttemptCounter, InternalError, RecordKey, Records, Transaction};
 use postern_core::factor::Factors;
 use postern_core::metrics;
-use postern_core::model::{ApiKey, ApiKeyId, ApiKeyRecord, KeyResponseError, Network, Refusal, Timestamp, Usage};
+use postern_core::model::{ApiKey, ApiKeyId, ApiKeyRecord, Network, PasskeyError, Refusal, Timestamp, Usage};
 use postern_core::port::{Expect, Key, Revision, Tally, Window, WriteOutcome};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_API_KEY_RETENTION, SUBJECT};
 use postern_core::rules::throttle::ThrottleState;
@@ -20,7 +20,7 @@ use super::error::{MfaApiRefusal, Result};
 use super::secrets::DerivedKeys;
 use super::tables::{self, FAILURES, UserKind};
 
-const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::SecurityKeys.counter(), FAILURES];
+const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::Passkeys.counter(), FAILURES];
 
 /// Maximum number of entries in an API key's log of throttled users.
 const MAX_THROTTLED: usize = 100;
@@ -221,7 +221,7 @@ fn expires_at(api_key: &ApiKeyRecord) -> Option<Timestamp> {
 }
 
 /// An authenticated API key. Holds the encryption keys needed to access its users.
-pub struct Caller {
+pub struct AuthenticatedKey {
     pub(super) factors: Factors,
     pub(super) api_key: ApiKeyRecord,
     pub(super) slot: ApiKeySlot,
@@ -230,10 +230,10 @@ pub struct Caller {
     pub(super) index: LookupKey,
     pub(super) network: Network,
     /// The old API key, while a rotation is still moving its users to `api_key`.
-    pub(super) source: Option<Box<Caller>>,
+    pub(super) source: Option<Box<AuthenticatedKey>>,
 }
 
-impl Caller {
+impl AuthenticatedKey {
     pub(super) fn new(
         factors: &Factors,
         slot: ApiKeySlot,
@@ -281,7 +281,7 @@ impl Caller {
         let refusal =
             match backend.store.full_until(&counter, &PASSKEY_SIGN_INS, now).await.map_err(InternalError::from)? {
                 Some(until) => Refusal::TooManyChallenges { until },
-                None => Refusal::BadAssertion(KeyResponseError::NoCeremony),
+                None => Refusal::BadAssertion(PasskeyError::NoCeremony),
             };
         Err(refusal.into())
     }

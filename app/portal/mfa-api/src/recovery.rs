@@ -9,7 +9,7 @@
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{
     ApiKeyRecord, ApiKeyState, FactorKind, Network, OutgoingRotation, SubjectId, SuspensionCause, Timestamp, User,
 };
@@ -20,7 +20,7 @@ use strum::IntoEnumIterator as _;
 use super::error::{MfaApiRefusal, Result};
 use super::factors::CredentialId;
 use super::ownership::key_event;
-use super::records::{Caller, Link, delete_all, ensure_not_target};
+use super::records::{AuthenticatedKey, Link, delete_all, ensure_not_target};
 use super::rotation::{Initiator, announce, inherit_settings};
 use super::service::{ApiCredentials, ApiKeySummary, MfaApi};
 use super::tables::{UserKind, credential_index};
@@ -108,7 +108,13 @@ impl MfaApi {
 
     /// Lists what a thief may have added before the API key `from` ended at `ended_at`, or since. Its users must have
     /// been moved to `to`. `chain` has the keys through which they have passed.
-    async fn review(&self, from: &Caller, to: &Caller, chain: &[Caller], ended_at: Timestamp) -> Result<Review> {
+    async fn review(
+        &self,
+        from: &AuthenticatedKey,
+        to: &AuthenticatedKey,
+        chain: &[AuthenticatedKey],
+        ended_at: Timestamp,
+    ) -> Result<Review> {
         let since = ended_at - REVIEW_PERIOD;
 
         let mut methods = Vec::new();
@@ -122,7 +128,7 @@ impl MfaApi {
         keys.retain(|api_key| ![from.api_key.id, to.api_key.id].contains(&api_key.id));
         keys.retain(|api_key| {
             let is_recent = api_key.requested_at >= since;
-            let is_in_chain = chain.iter().any(|caller| caller.api_key.id == api_key.id);
+            let is_in_chain = chain.iter().any(|authenticated| authenticated.api_key.id == api_key.id);
             let is_source = api_key.rotated.as_ref().is_some_and(|rotated| rotated.to == from.api_key.id);
             is_in_chain || is_source || (is_recent && api_key.is_owned_by(&from.api_key.address))
         });
@@ -149,8 +155,8 @@ struct Recovery<'a> {
     actor: &'a Actor,
     /// The credentials of the API key whose users are being recovered. Kept so that the key can be reloaded.
     old: ApiCredentials<'a>,
-    from: &'a Caller,
-    to: &'a Caller,
+    from: &'a AuthenticatedKey,
+    to: &'a AuthenticatedKey,
     /// When `from` was rotated or disabled.
     lost_at: Timestamp,
 }
@@ -185,7 +191,7 @@ impl Recovery<'_> {
     ///
     /// Stops before the destination key (`self.to`), and before any key that an administrator has rotated. Also stops
     /// if the keys form a cycle.
-    async fn load_chain(&self) -> Result<Vec<Caller>> {
+    async fn load_chain(&self) -> Result<Vec<AuthenticatedKey>> {
         let (first, _) =
             self.mfa_api.verify(Network::LOCAL, self.old).await?.ok_or(MfaApiRefusal::InvalidCredentials)?;
         let mut chain = vec![first];
@@ -209,12 +215,15 @@ impl Recovery<'_> {
 
     /// Starts the recovery: writes the audit event, and emails the owners of the old and new API keys. Fails if there
     /// are no users to recover, or if the new key may not receive them.
-    async fn begin(&self, chain: &[Caller]) -> Result<()> {
+    async fn begin(&self, chain: &[AuthenticatedKey]) -> Result<()> {
         let leads_to_new_key = |api_key| Link::of(api_key).is_some_and(|link| link.id == self.to.api_key.id);
-        if !chain.iter().any(|caller| may_have_users(&caller.api_key) || leads_to_new_key(&caller.api_key)) {
+        if !chain
+            .iter()
+            .any(|authenticated| may_have_users(&authenticated.api_key) || leads_to_new_key(&authenticated.api_key))
+        {
             return Err(MfaApiRefusal::RotatedElsewhere.into());
         }
-        let could_send = chain.iter().any(|caller| caller.api_key.email_permission.is_some());
+        let could_send = chain.iter().any(|authenticated| authenticated.api_key.email_permission.is_some());
         let source = &self.from.api_key;
 
         self.mfa_api
@@ -242,8 +251,9 @@ impl Recovery<'_> {
 
     /// Suspends each API key in `chain` that may still hold users. Then moves the service's users from those keys to
     /// the new key, and updates `progress`.
-    async fn move_users(&self, chain: &[Caller], progress: &mut Rotation) -> Result<()> {
-        let holders: Vec<&Caller> = chain.iter().filter(|caller| may_have_users(&caller.api_key)).collect();
+    async fn move_users(&self, chain: &[AuthenticatedKey], progress: &mut Rotation) -> Result<()> {
+        let holders: Vec<&AuthenticatedKey> =
+            chain.iter().filter(|authenticated| may_have_users(&authenticated.api_key)).collect();
         for holder in &holders {
             self.suspend(holder).await?;
         }
@@ -255,7 +265,7 @@ impl Recovery<'_> {
         Ok(())
     }
 
-    async fn suspend(&self, holder: &Caller) -> Result<()> {
+    async fn suspend(&self, holder: &AuthenticatedKey) -> Result<()> {
         let audit = &self.mfa_api.identity.audit;
         self.mfa_api
             .identity
@@ -300,8 +310,10 @@ impl Recovery<'_> {
     }
 }
 
-fn has_same_rotations(one: &[Caller], other: &[Caller]) -> bool {
-    one.iter().map(|caller| &caller.api_key.rotated).eq(other.iter().map(|caller| &caller.api_key.rotated))
+fn has_same_rotations(one: &[AuthenticatedKey], other: &[AuthenticatedKey]) -> bool {
+    one.iter()
+        .map(|authenticated| &authenticated.api_key.rotated)
+        .eq(other.iter().map(|authenticated| &authenticated.api_key.rotated))
 }
 
 /// Returns the factors that were added at `since` or later, or `None` if `user` is not a user of the MFA API.
@@ -310,7 +322,7 @@ fn added_factors(user: &User, since: Timestamp) -> Option<Vec<AddedFactor>> {
     let added = user.factors.iter().filter(|factor| factor.added_at >= since).map(|factor| AddedFactor {
         uuid,
         kind: factor.kind.clone(),
-        key_handle_hash: security_key::State::of(factor).map(|key| CredentialId(key.credential_id).hash()),
+        key_handle_hash: passkey::State::of(factor).map(|key| CredentialId(key.credential_id).hash()),
         added_at: factor.added_at.rfc3339(),
     });
     Some(added.collect())

@@ -28,7 +28,7 @@ use strum::IntoEnumIterator as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::ownership::{key_event, next_issuer};
-use super::records::{ApiKeySlot, Caller, delete_all, ensure_not_target, is_stopped};
+use super::records::{ApiKeySlot, AuthenticatedKey, delete_all, ensure_not_target, is_stopped};
 use super::service::{ApiCredentials, MfaApi};
 use super::tables::{UserKind, credential_index};
 use super::transfer::{Purpose, Rotation, Transfer, set_frozen};
@@ -115,7 +115,12 @@ impl MfaApi {
     }
 }
 
-async fn begin_or_resume(mfa_api: &MfaApi, initiator: Initiator<'_>, from: &Caller, to: &Caller) -> Result<Rotation> {
+async fn begin_or_resume(
+    mfa_api: &MfaApi,
+    initiator: Initiator<'_>,
+    from: &AuthenticatedKey,
+    to: &AuthenticatedKey,
+) -> Result<Rotation> {
     let started_at = from.now();
     let mut rolled_back = None;
 
@@ -145,8 +150,8 @@ async fn begin_or_resume(mfa_api: &MfaApi, initiator: Initiator<'_>, from: &Call
 async fn begin(
     mfa_api: &MfaApi,
     initiator: Initiator<'_>,
-    from: &Caller,
-    to: &Caller,
+    from: &AuthenticatedKey,
+    to: &AuthenticatedKey,
     rolled_back: Option<ApiKeyId>,
 ) -> Result<NextStep> {
     let backend = from.backend();
@@ -308,7 +313,7 @@ pub(super) fn is_inherited(api_key: &ApiKeyRecord, account: UserId) -> bool {
 }
 
 /// Deletes the old API key's credential index and counters, and marks the rotation as finished.
-async fn finish(initiator: Initiator<'_>, from: &Caller, to: &Caller) -> Result<()> {
+async fn finish(initiator: Initiator<'_>, from: &AuthenticatedKey, to: &AuthenticatedKey) -> Result<()> {
     delete_all(from.backend(), &credential_index(&from.api_key)).await?;
     from.slot.reset_usage().await?;
 
@@ -372,7 +377,7 @@ async fn take_back_email_permission(
 
 /// Undoes an unfinished rotation by moving all users of the new API key back to the old key, `source`. Returns the new
 /// key's ID and the number of users still to be moved.
-async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ApiKeyId, Rotation)> {
+async fn roll_back(source: &AuthenticatedKey, started_at: Timestamp) -> Result<(ApiKeyId, Rotation)> {
     let abandon = |api_key: &mut ApiKeyRecord| match &mut api_key.rotated {
         Some(OutgoingRotation { to, finished_at: None, target: Some(target), .. }) => {
             target.is_aborted = true;

@@ -21,7 +21,7 @@ use subtle::ConstantTimeEq as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
 use super::ownership::{Ownership, key_event, next_issuer};
-use super::records::{ApiKeySlot, Caller, Link, delete_all, ensure_not_target, is_stopped};
+use super::records::{ApiKeySlot, AuthenticatedKey, Link, delete_all, ensure_not_target, is_stopped};
 use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
 
@@ -115,27 +115,29 @@ impl MfaApi {
     /// # Errors
     ///
     /// `InvalidCredentials` for a wrong secret or an inactive API key; `TooManyRefusals` after repeated failures.
-    pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Result<Caller> {
+    pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Result<AuthenticatedKey> {
         let verified = self.verify_enabled(network, ApiCredentials { key, secret }).await?;
-        let Some((mut caller, revision)) = verified.filter(|(caller, _)| caller.api_key.rotated.is_none()) else {
+        let Some((mut authenticated, revision)) =
+            verified.filter(|(authenticated, _)| authenticated.api_key.rotated.is_none())
+        else {
             return self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await;
         };
 
         // During a rotation, the new key can access the old key's users, so suspending the old key must block the new
         // key too.
-        caller.load_source().await?;
+        authenticated.load_source().await?;
         let now = self.identity.backend.now();
-        if caller.source.as_ref().is_some_and(|source| is_stopped(&source.api_key, now)) {
+        if authenticated.source.as_ref().is_some_and(|source| is_stopped(&source.api_key, now)) {
             return self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await;
         }
 
-        if caller.api_key.last_used_at.is_none_or(|last| !now.is_within(last, LAST_USE_INTERVAL)) {
-            caller.api_key.last_used_at = Some(now);
+        if authenticated.api_key.last_used_at.is_none_or(|last| !now.is_within(last, LAST_USE_INTERVAL)) {
+            authenticated.api_key.last_used_at = Some(now);
             // Ignore write conflicts: a concurrent or later request will update `last_used_at`.
-            let written = caller.slot.write(&caller.api_key, Expect::Revision(revision)).await;
+            let written = authenticated.slot.write(&authenticated.api_key, Expect::Revision(revision)).await;
             self.identity.backend.check_last_use_write(written.map(WriteOutcome::ignore_conflict))?;
         }
-        Ok(caller)
+        Ok(authenticated)
     }
 
     /// Like [`verify`](Self::verify), but also returns `None` for a disabled or suspended API key.
@@ -143,10 +145,11 @@ impl MfaApi {
         &self,
         network: Network,
         credentials: ApiCredentials<'_>,
-    ) -> Result<Option<(Caller, Revision)>> {
+    ) -> Result<Option<(AuthenticatedKey, Revision)>> {
         let verified = self.verify(network, credentials).await?;
-        Ok(verified
-            .filter(|(caller, _)| caller.api_key.disabled_at.is_none() && !is_stopped(&caller.api_key, caller.now())))
+        Ok(verified.filter(|(authenticated, _)| {
+            authenticated.api_key.disabled_at.is_none() && !is_stopped(&authenticated.api_key, authenticated.now())
+        }))
     }
 
     /// Checks the API secret, and returns `None` if the key or the secret is wrong. Accepts disabled, suspended and
@@ -155,7 +158,7 @@ impl MfaApi {
         &self,
         network: Network,
         credentials: ApiCredentials<'_>,
-    ) -> Result<Option<(Caller, Revision)>> {
+    ) -> Result<Option<(AuthenticatedKey, Revision)>> {
         let slot = self.slot(credentials.key.parse().as_ref().map_or("", ApiKey::as_str));
         let mut found = slot.load().await?;
 
@@ -176,8 +179,9 @@ impl MfaApi {
         }
 
         let keys = DerivedKeys::new(&secret);
-        Ok(found
-            .map(|(api_key, revision)| (Caller::new(&self.identity.factors, slot, api_key, keys, network), revision)))
+        Ok(found.map(|(api_key, revision)| {
+            (AuthenticatedKey::new(&self.identity.factors, slot, api_key, keys, network), revision)
+        }))
     }
 
     /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
@@ -320,8 +324,10 @@ impl MfaApi {
     /// - `HandedOver` if the key has changed owner. The caller could be the former owner, who still knows the secret.
     pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
         match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
-            Some((caller, _)) if caller.api_key.is_handed_over => Err(MfaApiRefusal::HandedOver.into()),
-            Some((caller, _)) => self.disable(caller.api_key.key.as_str(), &Actor::ANONYMOUS, network).await,
+            Some((authenticated, _)) if authenticated.api_key.is_handed_over => Err(MfaApiRefusal::HandedOver.into()),
+            Some((authenticated, _)) => {
+                self.disable(authenticated.api_key.key.as_str(), &Actor::ANONYMOUS, network).await
+            }
             None => self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await,
         }
     }

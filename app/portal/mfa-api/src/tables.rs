@@ -11,7 +11,7 @@
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{self, KIB, RecordKey};
-use postern_core::factor::{security_key, totp};
+use postern_core::factor::{passkey, totp};
 use postern_core::model::{
     ApiKey, ApiKeyId, ApiKeyRecord, EmailAddress, FactorKind, Network, Secret, SubjectId, Timestamp, User,
 };
@@ -34,14 +34,14 @@ pub(super) const FAILURES: &str = "usage/failures";
 pub(super) enum UserKind {
     Totp,
     /// WebAuthn and U2F.
-    SecurityKeys,
+    Passkeys,
 }
 
 impl UserKind {
     pub fn record_name(self, api_key: &ApiKeyRecord) -> String {
         match self {
             Self::Totp => format!("totp/{}", api_key.id),
-            Self::SecurityKeys => format!("keys/{}", api_key.id),
+            Self::Passkeys => format!("keys/{}", api_key.id),
         }
     }
 
@@ -49,7 +49,7 @@ impl UserKind {
         match self {
             Self::Totp => 4 * KIB,
             // About twice the size of a user with the most security keys: 20 of up to 3 KiB each.
-            Self::SecurityKeys => 128 * KIB,
+            Self::Passkeys => 128 * KIB,
         }
     }
 
@@ -57,14 +57,14 @@ impl UserKind {
     pub const fn counter(self) -> &'static str {
         match self {
             Self::Totp => "usage/totp",
-            Self::SecurityKeys => "usage/keys",
+            Self::Passkeys => "usage/keys",
         }
     }
 
     pub const fn factor(self) -> FactorKind {
         match self {
             Self::Totp => totp::KIND,
-            Self::SecurityKeys => security_key::KIND,
+            Self::Passkeys => passkey::KIND,
         }
     }
 }

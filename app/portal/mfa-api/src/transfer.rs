@@ -5,14 +5,14 @@ use std::ops::AddAssign;
 
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
-use postern_core::factor::security_key::usable_credentials;
+use postern_core::factor::passkey::usable_credentials;
 use postern_core::model::{ApiKeyId, ApiKeyRecord, ApiKeyState, Subject, SubjectId, Timestamp, TransferState, User};
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
-use super::records::{ApiKeySlot, Caller};
+use super::records::{ApiKeySlot, AuthenticatedKey};
 use super::tables::{self, UserKind};
 use super::user::{ApiKeyUser, is_confirmed};
 
@@ -61,15 +61,15 @@ impl AddAssign for Rotation {
     }
 }
 
-impl Caller {
+impl AuthenticatedKey {
     /// Encrypts `other.keys` so that only this API key can decrypt them. This gives it access to the users of the API
     /// key `other` during a rotation.
     pub(super) fn wrap_keys(&self, other: &Self) -> Result<Vec<u8>, InternalError> {
         self.records.seal(&tables::wrapped_keys(self.api_key.id, other.api_key.id), &other.keys)
     }
 
-    /// Decrypts the result of [`wrap_keys`](Self::wrap_keys), and returns a `Caller` that can access the users of
-    /// `other`.
+    /// Decrypts the result of [`wrap_keys`](Self::wrap_keys), and returns a `AuthenticatedKey` that can access the
+    /// users of `other`.
     pub(super) fn unwrap_keys(
         &self,
         slot: ApiKeySlot,
@@ -141,7 +141,7 @@ impl Caller {
 
     /// Moves one user from the old API key to this key, during a rotation.
     async fn take_over(&self, old: &ApiKeyUser<'_>) -> Result<()> {
-        let transfer = Transfer { from: old.caller, to: self, purpose: Purpose::Rotation };
+        let transfer = Transfer { from: old.authenticated, to: self, purpose: Purpose::Rotation };
         // A refusal here means that this API key was disabled during the request, so report invalid credentials.
         transfer.move_user(old).await.map_err(|error| error.map_refusal(|_| MfaApiRefusal::InvalidCredentials))
     }
@@ -159,15 +159,15 @@ pub(super) enum Purpose {
 
 /// Migrates users between two API keys.
 pub(super) struct Transfer<'a> {
-    pub from: &'a Caller,
-    pub to: &'a Caller,
+    pub from: &'a AuthenticatedKey,
+    pub to: &'a AuthenticatedKey,
     pub purpose: Purpose,
 }
 
 impl Transfer<'_> {
     pub async fn move_all(&self, started_at: Timestamp) -> Result<Rotation> {
         let (totp_complete, totp_incomplete) = self.move_kind(UserKind::Totp, started_at).await?;
-        let (keys_complete, keys_incomplete) = self.move_kind(UserKind::SecurityKeys, started_at).await?;
+        let (keys_complete, keys_incomplete) = self.move_kind(UserKind::Passkeys, started_at).await?;
         Ok(Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete })
     }
 
@@ -291,10 +291,10 @@ pub(super) async fn set_frozen(
     is_frozen: bool,
 ) -> Result<Option<(User, Revision)>, InternalError> {
     let state = is_frozen.then_some(TransferState::Leaving);
-    let now = user.caller.now();
+    let now = user.authenticated.now();
 
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        let found = user.caller.records.load::<User>(&user.key, now).await?;
+        let found = user.authenticated.records.load::<User>(&user.key, now).await?;
         let Some((mut user_record, revision)) = found else { return Ok(None) };
 
         match user_record.subject.as_mut().map(|subject| &mut subject.transfer) {
@@ -311,7 +311,7 @@ pub(super) async fn set_frozen(
 
 /// Copies the failure count, so that key rotation does not reset a user's backoff.
 async fn copy_attempts(from: &ApiKeyUser<'_>, to: &ApiKeyUser<'_>) -> Result<(), InternalError> {
-    let now = from.caller.now();
+    let now = from.authenticated.now();
     let failures = from.attempts().state(now).await?.count.min(MAX_COPIED_FAILURES);
     let copied = if failures > 0 { to.attempts().state(now).await?.count } else { 0 };
     for failure in copied + 1..=failures {

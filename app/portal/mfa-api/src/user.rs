@@ -11,7 +11,7 @@ use postern_core::engine::{
     AttemptCounter, InternalError, RecordKey, Records, Transaction, Update, VerificationContext, Verified,
 };
 use postern_core::factor::Factors;
-use postern_core::factor::security_key::{AppId, State, usable_credentials};
+use postern_core::factor::passkey::{AppId, State, usable_credentials};
 use postern_core::metrics;
 use postern_core::model::{FactorRecord, Refusal, Subject, SubjectId, Timestamp, TransferState, User};
 use postern_core::port::{Expect, WriteOutcome};
@@ -19,7 +19,7 @@ use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
 use super::error::{MfaApiRefusal, Result};
-use super::records::Caller;
+use super::records::AuthenticatedKey;
 use super::tables::{self, IndexEntry, UserKind};
 
 /// Tombstone lifetime for users deleted during a key rotation. Must outlast any in-flight request.
@@ -29,7 +29,7 @@ const RESERVATION_TTL: Duration = Duration::from_mins(10);
 
 /// Handle to a user record, which may not exist.
 pub(super) struct ApiKeyUser<'a> {
-    pub caller: &'a Caller,
+    pub authenticated: &'a AuthenticatedKey,
     pub kind: UserKind,
     pub key: RecordKey<User>,
 }
@@ -41,11 +41,11 @@ impl VerificationContext for ApiKeyUser<'_> {
     type Refusal = MfaApiRefusal;
 
     fn records(&self) -> &Records {
-        &self.caller.records
+        &self.authenticated.records
     }
 
     fn factors(&self) -> &Factors {
-        &self.caller.factors
+        &self.authenticated.factors
     }
 
     fn user_key(&self) -> &RecordKey<User> {
@@ -58,7 +58,7 @@ impl VerificationContext for ApiKeyUser<'_> {
 
     fn has_expired(&self, record: &FactorRecord, now: Timestamp) -> bool {
         record.confirmed_at.is_none()
-            && !now.is_within(record.added_at, self.caller.api_key.options.enrolment_lifetime())
+            && !now.is_within(record.added_at, self.authenticated.api_key.options.enrolment_lifetime())
     }
 
     fn admit(&self, user_record: &User, _now: Timestamp) -> Result<(), MfaApiRefusal> {
@@ -81,20 +81,24 @@ pub(super) fn is_confirmed(user_record: &User) -> bool {
 }
 
 impl<'a> ApiKeyUser<'a> {
-    pub fn new(caller: &'a Caller, kind: UserKind, id: &SubjectId) -> Self {
-        Self::in_slot(caller, kind, &caller.index.name("subject", &id.to_string()))
+    pub fn new(authenticated: &'a AuthenticatedKey, kind: UserKind, id: &SubjectId) -> Self {
+        Self::in_slot(authenticated, kind, &authenticated.index.name("subject", &id.to_string()))
     }
 
-    pub fn in_slot(caller: &'a Caller, kind: UserKind, slot: &str) -> Self {
-        Self { caller, kind, key: tables::user(&caller.api_key, kind, slot) }
+    pub fn in_slot(authenticated: &'a AuthenticatedKey, kind: UserKind, slot: &str) -> Self {
+        Self { authenticated, kind, key: tables::user(&authenticated.api_key, kind, slot) }
     }
 
     /// Looks up the owner of a credential in the index. The index may be stale, so the user may no longer have the
     /// credential.
-    pub async fn by_credential(caller: &'a Caller, rp_id: &str, id: &[u8]) -> Result<Option<Self>, InternalError> {
-        let key = tables::credential(&caller.api_key, &caller.index, rp_id, id);
-        let entry = caller.records.load(&key, caller.now()).await?;
-        Ok(entry.map(|(entry, _)| Self::in_slot(caller, UserKind::SecurityKeys, &entry.slot)))
+    pub async fn by_credential(
+        authenticated: &'a AuthenticatedKey,
+        rp_id: &str,
+        id: &[u8],
+    ) -> Result<Option<Self>, InternalError> {
+        let key = tables::credential(&authenticated.api_key, &authenticated.index, rp_id, id);
+        let entry = authenticated.records.load(&key, authenticated.now()).await?;
+        Ok(entry.map(|(entry, _)| Self::in_slot(authenticated, UserKind::Passkeys, &entry.slot)))
     }
 
     /// Returns the counter of the user's failed attempts.
@@ -104,32 +108,32 @@ impl<'a> ApiKeyUser<'a> {
 
     /// Returns when an unfinished enrolment expires, or `None` if the user has a confirmed factor.
     fn expires_at(&self, user_record: &User, now: Timestamp) -> Option<Timestamp> {
-        (!is_confirmed(user_record)).then_some(now + self.caller.api_key.options.enrolment_lifetime())
+        (!is_confirmed(user_record)).then_some(now + self.authenticated.api_key.options.enrolment_lifetime())
     }
 
     pub fn update(&self) -> Update<'_, User> {
-        self.records().update(&self.key, self.caller.now())
+        self.records().update(&self.key, self.authenticated.now())
     }
 
     /// Loads the user record. Fails if the user does not exist, was deleted, or is being moved to another API key.
     pub async fn load(&self, update: &mut Update<'_, User>) -> Result<User> {
         let user_record = update.load().await?.ok_or(Refusal::NotEnrolled)?;
-        self.admit(&user_record, self.caller.now())?;
+        self.admit(&user_record, self.authenticated.now())?;
         Ok(user_record)
     }
 
-    pub async fn security_keys(&self) -> Result<Vec<State>> {
+    pub async fn passkeys(&self) -> Result<Vec<State>> {
         Ok(usable_credentials(&self.load(&mut self.update()).await?)?)
     }
 
     /// Writes the record, unless it has changed since `update` loaded it.
     pub async fn save(&self, update: &Update<'_, User>, user_record: &User) -> Result<WriteOutcome, InternalError> {
-        update.write(user_record, self.expires_at(user_record, self.caller.now())).await
+        update.write(user_record, self.expires_at(user_record, self.authenticated.now())).await
     }
 
     /// Writes the user record if the stored revision matches `expect`, and otherwise reports a conflict.
     pub async fn write(&self, user_record: &User, expect: Expect) -> Result<WriteOutcome, InternalError> {
-        let now = self.caller.now();
+        let now = self.authenticated.now();
         self.records().write(&self.key, expect, user_record, self.expires_at(user_record, now), now).await
     }
 
@@ -157,7 +161,7 @@ impl<'a> ApiKeyUser<'a> {
         let mut update = self.update();
         let stored = update.load().await?.filter(|record| record.transfer() != Some(&TransferState::Removed));
         let user_record = stored.unwrap_or_else(|| User::new_subject(id));
-        self.admit(&user_record, self.caller.now())?;
+        self.admit(&user_record, self.authenticated.now())?;
 
         if !is_confirmed(&user_record) {
             // Ignore write conflicts: the concurrent request's version of the user record takes precedence.
@@ -174,11 +178,11 @@ impl<'a> ApiKeyUser<'a> {
             return Ok(WriteOutcome::Conflict);
         };
 
-        let api_key = self.caller.slot.get().await?;
+        let api_key = self.authenticated.slot.get().await?;
         if api_key.is_none_or(|api_key| api_key.rotated.is_some() || api_key.disabled_at.is_some()) {
             // The API key was rotated or disabled during this request, so delete the user that was just created. If
             // another request has already modified the user, the deletion conflicts and the user stays.
-            self.records().delete(&self.key, revision, self.caller.now()).await?.ignore_conflict();
+            self.records().delete(&self.key, revision, self.authenticated.now()).await?.ignore_conflict();
             return Err(MfaApiRefusal::InvalidCredentials.into());
         }
         Ok(WriteOutcome::Done(()))
@@ -199,7 +203,7 @@ impl<'a> ApiKeyUser<'a> {
     /// During an API key rotation, a tombstone replaces the record. It stops a concurrent request from copying the user
     /// from the old key again.
     pub async fn try_remove(&self, update: &Update<'_, User>, user_record: &User) -> Result<WriteOutcome<()>> {
-        let is_removed = match (&self.caller.source, &user_record.subject) {
+        let is_removed = match (&self.authenticated.source, &user_record.subject) {
             (Some(_), Some(subject)) => {
                 let subject = Some(Box::new(Subject {
                     id: subject.id,
@@ -207,7 +211,7 @@ impl<'a> ApiKeyUser<'a> {
                     former_keys: Vec::new(),
                 }));
                 let tombstone = User { subject, ..User::default() };
-                let now = self.caller.now();
+                let now = self.authenticated.now();
                 update.write(&tombstone, Some(now + TOMBSTONE_TTL)).await?.is_done()
             }
             _ => update.delete().await?.is_done(),
@@ -215,11 +219,11 @@ impl<'a> ApiKeyUser<'a> {
 
         if is_removed {
             let id = user_record.subject.as_ref().map(|subject| &subject.id);
-            self.caller.log(&self.kind.factor(), id, "removed", None);
+            self.authenticated.log(&self.kind.factor(), id, "removed", None);
             metrics::best_effort("reset attempts", self.attempts().reset().await);
             self.release_credentials(&usable_credentials(user_record)?).await;
             if is_confirmed(user_record) {
-                self.caller.slot.record_usage(self.kind.counter(), -1).await;
+                self.authenticated.slot.record_usage(self.kind.counter(), -1).await;
             }
         }
         Ok(WriteOutcome::done_if(is_removed))
@@ -228,15 +232,15 @@ impl<'a> ApiKeyUser<'a> {
     /// Assigns a credential to this user in the credential index, so that no other user can register it. Fails with
     /// [`Refusal::AlreadyEnrolled`] if another user of the API key has the credential.
     pub async fn reserve_credential(&self, credential: &State) -> Result<()> {
-        let now = self.caller.now();
-        if let Some(source) = &self.caller.source
+        let now = self.authenticated.now();
+        if let Some(source) = &self.authenticated.source
             && let Some((entry, _)) = source.records.load(&index_key(source, credential), now).await?
             && is_enrolled(source, &entry, credential).await?
         {
             return Err(Refusal::AlreadyEnrolled.into());
         }
 
-        let key = index_key(self.caller, credential);
+        let key = index_key(self.authenticated, credential);
         let mut update = self.records().update(&key, now);
         loop {
             if self.is_taken(update.load().await?, credential).await? {
@@ -253,7 +257,7 @@ impl<'a> ApiKeyUser<'a> {
     /// Checks that no other user has registered the credential, without writing to the store. Fails with
     /// [`Refusal::AlreadyEnrolled`] otherwise.
     pub async fn check_credential(&self, credential: &State) -> Result<()> {
-        let entry = self.records().load(&index_key(self.caller, credential), self.caller.now()).await?;
+        let entry = self.records().load(&index_key(self.authenticated, credential), self.authenticated.now()).await?;
         let is_taken = self.is_taken(entry.map(|(entry, _)| entry), credential).await?;
         if is_taken { Err(Refusal::AlreadyEnrolled.into()) } else { Ok(()) }
     }
@@ -261,15 +265,15 @@ impl<'a> ApiKeyUser<'a> {
     /// Returns whether another user owns the credential, or began to register it within the last ten minutes.
     async fn is_taken(&self, entry: Option<IndexEntry>, credential: &State) -> Result<bool, InternalError> {
         let Some(entry) = entry.filter(|entry| entry.slot != self.key.slot()) else { return Ok(false) };
-        let is_reserved = self.caller.now().is_within(entry.reserved_at, RESERVATION_TTL);
-        Ok(is_reserved || is_enrolled(self.caller, &entry, credential).await?)
+        let is_reserved = self.authenticated.now().is_within(entry.reserved_at, RESERVATION_TTL);
+        Ok(is_reserved || is_enrolled(self.authenticated, &entry, credential).await?)
     }
 
     /// Deletes the credentials' index entries. Best-effort, since stale entries are ignored.
     pub async fn release_credentials(&self, credentials: &[State]) {
         for credential in credentials {
-            let key = index_key(self.caller, credential);
-            let mut update = self.records().update(&key, self.caller.now());
+            let key = index_key(self.authenticated, credential);
+            let mut update = self.records().update(&key, self.authenticated.now());
             let released = match update.load().await {
                 Ok(Some(entry)) if entry.slot == self.key.slot() => {
                     update.delete().await.map(WriteOutcome::ignore_conflict)
@@ -281,12 +285,12 @@ impl<'a> ApiKeyUser<'a> {
     }
 
     /// Moves the index entry of a credential from another API key to this user.
-    pub async fn move_credential(&self, from: &Caller, credential: &State) -> Result<(), InternalError> {
-        let key = index_key(self.caller, credential);
-        let now = self.caller.now();
+    pub async fn move_credential(&self, from: &AuthenticatedKey, credential: &State) -> Result<(), InternalError> {
+        let key = index_key(self.authenticated, credential);
+        let now = self.authenticated.now();
         let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
         self.records().put(&key, &entry, None, now).await?;
-        self.caller.backend().remove(&index_key(from, credential)).await
+        self.authenticated.backend().remove(&index_key(from, credential)).await
     }
 }
 
@@ -299,12 +303,16 @@ pub(super) fn is_same_credential(one: &State, other: &State) -> bool {
     one.credential_id == other.credential_id && party(one) == party(other)
 }
 
-fn index_key(caller: &Caller, credential: &State) -> RecordKey<IndexEntry> {
-    tables::credential(&caller.api_key, &caller.index, party(credential), &credential.credential_id)
+fn index_key(authenticated: &AuthenticatedKey, credential: &State) -> RecordKey<IndexEntry> {
+    tables::credential(&authenticated.api_key, &authenticated.index, party(credential), &credential.credential_id)
 }
 
 /// Returns whether the user referenced by `entry` still owns the credential.
-async fn is_enrolled(caller: &Caller, entry: &IndexEntry, credential: &State) -> Result<bool, InternalError> {
-    let user_record = ApiKeyUser::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load().await?;
+async fn is_enrolled(
+    authenticated: &AuthenticatedKey,
+    entry: &IndexEntry,
+    credential: &State,
+) -> Result<bool, InternalError> {
+    let user_record = ApiKeyUser::in_slot(authenticated, UserKind::Passkeys, &entry.slot).update().load().await?;
     Ok(usable_credentials(&user_record.unwrap_or_default())?.iter().any(|key| is_same_credential(key, credential)))
 }

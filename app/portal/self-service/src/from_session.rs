@@ -2,7 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::engine::Result;
-use postern_core::factor::security_key::is_demo_key;
+use postern_core::factor::passkey::is_demo_key;
 use postern_core::factor::{email_code, is_second_factor};
 use postern_core::model::{
     Account, EmailAddress, FactorId, FactorRecord, Refusal, RequestField, SessionContext, SessionEntry, Timestamp, User,
@@ -153,7 +153,7 @@ fn convert_to_account(
     }
     let proofs = user.proofs(handle).to_vec();
     user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_context, device.handle)) });
-    account.renew_device(&signed_in_context.browser.devices, device.id);
+    account.renew_browser(&signed_in_context.browser.devices, device.id);
     user.account = Some(account);
     user.address_generation = None;
     assurance::record_addition(user, selected, now);

@@ -89,7 +89,8 @@ impl Reports {
             ticket.effects(&user, self.identity.backend.settings.session_timeouts, self.identity.backend.now())?;
 
         let since = ticket.first_reportable_change(&user);
-        let keys: Vec<_> = user.factors.iter().filter(|factor| assurance::is_approved_key(&user, factor.id)).collect();
+        let keys: Vec<_> =
+            user.factors.iter().filter(|factor| assurance::is_approved_passkey(&user, factor.id)).collect();
         let suspends_last_key = !keys.is_empty() && keys.iter().all(|key| assurance::is_suspect(key, since));
 
         let network = i18n::event_source(&ticket.source);

@@ -7,7 +7,7 @@ use postern_applications::{ApplicationVerdict, Principal, Registry};
 use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{
     AccountContext, AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal,
     SessionContext, SessionHandle, Timestamp, TrustedBrowser, User, UserId,
@@ -22,14 +22,14 @@ use postern_identity::email::{AccountChange, CodeForm, FactorSummary};
 use postern_identity::sessions::SessionState;
 use postern_identity::{AccountDeletion, DeletionReason, IdentityServices};
 use postern_sign_in::factors::email::{EmailCodes, SendReceipt};
+use postern_sign_in::factors::passkey::PasskeyService;
 use postern_sign_in::factors::recovery::RecoveryCodeService;
-use postern_sign_in::factors::webauthn::SecurityKeys;
 
 /// Lets owners create and manage their accounts.
 #[derive(Clone)]
 pub struct Accounts {
     pub(super) identity: IdentityServices,
-    pub(super) security_keys: SecurityKeys,
+    pub(super) passkeys: PasskeyService,
     pub(super) recovery_codes: RecoveryCodeService,
     pub(super) email_codes: EmailCodes,
     deletion: AccountDeletion,
@@ -46,7 +46,7 @@ impl Accounts {
     ) -> Self {
         Self {
             identity: identity.clone(),
-            security_keys: SecurityKeys::new(identity),
+            passkeys: PasskeyService::new(identity),
             recovery_codes: RecoveryCodeService::new(identity),
             email_codes: EmailCodes::new(identity),
             deletion,
@@ -132,7 +132,7 @@ impl Accounts {
 
                 assurance::end_sessions(user, Some(current));
                 if let Some(account) = &mut user.account {
-                    account.forget_devices_except(&context.browser.devices);
+                    account.forget_browsers_except(&context.browser.devices);
                 }
 
                 if ends_others {
@@ -377,15 +377,14 @@ impl Accounts {
     /// # Errors
     ///
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
-    pub async fn approve_key(&self, context: &AccountContext, approval_code: &str) -> Result<()> {
+    pub async fn approve_passkey(&self, context: &AccountContext, approval_code: &str) -> Result<()> {
         self.identity
             .editor
             .update(context, |user, effects| {
                 let waiting = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
-                let key =
-                    security_key::find_by_approval_code(waiting, approval_code).ok_or(Refusal::NotEnrolled)?.clone();
-                self.identity.policy.authorize(OwnerAction::ApproveKey, context, user, effects.now)?;
-                assurance::approve_key(user, key.id, effects.now);
+                let key = passkey::find_by_approval_code(waiting, approval_code).ok_or(Refusal::NotEnrolled)?.clone();
+                self.identity.policy.authorize(OwnerAction::ApprovePasskey, context, user, effects.now)?;
+                assurance::approve_passkey(user, key.id, effects.now);
                 effects.record(user, context, &key.kind, &AccountChange::KeyApproved(FactorSummary::new(user, &key)))
             })
             .await

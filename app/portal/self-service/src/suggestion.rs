@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
 use postern_core::engine::Result;
-use postern_core::factor::{is_second_factor, security_key};
+use postern_core::factor::{is_second_factor, passkey};
 use postern_core::model::{Account, AccountContext, EmailAddress, Refusal};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::sessions::SessionState;
@@ -77,7 +77,7 @@ impl Accounts {
         if is_dismissed {
             return Ok(None);
         }
-        if state.enrolled().any(|factor| factor.kind == security_key::KIND) {
+        if state.enrolled().any(|factor| factor.kind == passkey::KIND) {
             return Ok(is_bound_to_one_device(state).then_some(Suggestion::SetUpAnotherDevice));
         }
 
@@ -113,7 +113,7 @@ impl Accounts {
 fn is_bound_to_one_device(state: &SessionState) -> bool {
     let factors: Vec<_> = state.enrolled().filter(|factor| is_second_factor(factor)).collect();
     let [only] = factors[..] else { return false };
-    security_key::State::of(only).is_some_and(|key| !key.backed_up && !key.is_hardware_key())
+    passkey::State::of(only).is_some_and(|key| !key.backed_up && !key.is_hardware_key())
 }
 
 /// Somebody who has left an address on purpose is not urged to return to it.

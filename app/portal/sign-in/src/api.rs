@@ -2,40 +2,40 @@
 
 use axum::routing::post;
 use http::request::Parts;
-use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::passkey::AuthenticationResponse;
 use postern_web::api::ApiRouter;
 use postern_web::api::prelude::*;
 use postern_web::session::StartSession;
 
 use super::problems::{self, PasskeySignIn, VisitorOnly};
-use crate::factors::webauthn::SecurityKeys;
-use crate::factors::webauthn::api::{TAG, Verified};
-use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
+use crate::factors::passkey::PasskeyService;
+use crate::factors::passkey::api::{TAG, Verified};
+use crate::factors::passkey::schemas::{AuthenticationResponseJSON, RequestOptions};
 
 /// The endpoint that returns WebAuthn request options for identifying a passkey. The account's security page uses it to
 /// check that the user holds a given passkey.
 pub const IDENTIFICATION_OPTIONS: &str = "/forms/account/key-options";
 
 /// The endpoint that returns WebAuthn request options for the second step of sign-in.
-pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
+pub const PASSKEY_OPTIONS: &str = "/forms/sign-in/key-options";
 
-pub fn routes() -> ApiRouter<SecurityKeys> {
+pub fn routes() -> ApiRouter<PasskeyService> {
     routes!(begin, finish)
         .problems(problems::ALL)
         .route(IDENTIFICATION_OPTIONS, post(identification_options))
-        .route(KEY_OPTIONS, post(key_options))
+        .route(PASSKEY_OPTIONS, post(key_options))
 }
 
 /// Returns the WebAuthn request options for verifying a passkey as the second step of sign-in.
 async fn key_options(
-    State(keys): State<SecurityKeys>,
+    State(keys): State<PasskeyService>,
     ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
     Ok(Json(keys.begin_sign_in_authentication(&context).await?))
 }
 
 async fn identification_options(
-    State(keys): State<SecurityKeys>,
+    State(keys): State<PasskeyService>,
     ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
     Ok(Json(keys.begin_identification(&context).await?))
@@ -64,7 +64,7 @@ fn already_signed_in() -> Problem {
         ErrorResponses<(SessionRoute, StateChange, ChallengeRequest, VisitorOnly)>,
     ),
 )]
-async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<impl IntoResponse> {
+async fn begin(State(keys): State<PasskeyService>, request: Parts) -> ApiResult<impl IntoResponse> {
     let ActiveSession { context, control, .. } = ActiveSession::extract(&request, StartSession::OrTransient).await?;
     if context.is_signed_in() {
         return Err(already_signed_in());
@@ -93,7 +93,7 @@ async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<im
     ),
 )]
 async fn finish(
-    State(keys): State<SecurityKeys>,
+    State(keys): State<PasskeyService>,
     request: Parts,
     body: ApiResult<Json<AuthenticationResponse>>,
 ) -> ApiResult<impl IntoResponse> {

@@ -1,7 +1,7 @@
 //! The form that asks for a factor during sign-in or step-up, with links to the account's other factors.
 
 use postern_core::engine::UseCaseError;
-use postern_core::factor::{Factor, recovery_codes, security_key};
+use postern_core::factor::{Factor, passkey, recovery_codes};
 use postern_core::model::{AccessCode, FactorLevel, NextAttempt};
 use postern_identity::factor_method::{Choice, FactorAnswer};
 use postern_identity::i18n::support_contact;
@@ -11,7 +11,7 @@ use postern_web::ui::prelude::*;
 use super::service::SignIn;
 
 /// The scripts for pages that ask the user to verify a factor.
-pub const SCRIPTS: &[&str] = &["countdown.js", "security-key.js"];
+pub const SCRIPTS: &[&str] = &["countdown.js", "webauthn.js"];
 
 /// The name of the parameter that selects which factor to ask for, as in `?with=totp`.
 pub const FACTOR_PARAM: &str = "with";
@@ -69,7 +69,7 @@ impl<'a> Challenge<'a> {
             return form;
         }
 
-        let other_device = (self.flow.page == Page::SIGN_IN && self.has_only_keys()).then(|| {
+        let other_device = (self.flow.page == Page::SIGN_IN && self.has_only_passkeys()).then(|| {
             let Message { title, text } = message!("sign-in-other-device");
             view! { <div class="panel"><p><strong>{title}</strong></p><p>{text}</p></div> }
         });
@@ -95,9 +95,9 @@ impl<'a> Challenge<'a> {
     }
 
     /// Returns whether passkeys are the account's only second factor, apart from recovery codes.
-    fn has_only_keys(&self) -> bool {
+    fn has_only_passkeys(&self) -> bool {
         let kinds = self.choices.iter().map(|choice| choice.kind.clone());
-        kinds.filter(|kind| *kind != recovery_codes::KIND).eq([security_key::KIND])
+        kinds.filter(|kind| *kind != recovery_codes::KIND).eq([passkey::KIND])
     }
 
     /// Returns whether `choice` is the first factor of a sign-in, that is, the email code.

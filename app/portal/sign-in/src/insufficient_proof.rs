@@ -1,7 +1,7 @@
 //! Explains to the user why a step-up is needed although they have just verified a factor.
 
 use postern_core::assurance;
-use postern_core::factor::{email_code, security_key};
+use postern_core::factor::{email_code, passkey};
 use postern_core::model::{FactorLevel, Proof};
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_web::ui::path::console_passkey_url;
@@ -46,9 +46,9 @@ impl InsufficientProof {
         let needs_console_passkey = pending.form.page.is_admin()
             && user.role().is_some()
             && !assurance::role_proof(user, session).is_some_and(is_fresh);
-        Some(if needs_console_passkey && !assurance::is_confirmed_for_role(user, factor.id) {
+        Some(if needs_console_passkey && !assurance::is_console_passkey(user, factor.id) {
             Self::KeyNotConfirmed { id: factor.id, name }
-        } else if kinds == [security_key::KIND] && factor.provenance.needs_approval {
+        } else if kinds == [passkey::KIND] && factor.provenance.needs_approval {
             Self::KeyNotApproved { name }
         } else {
             Self::TooOld

@@ -49,7 +49,7 @@ use postern_web::api::ApiRouter;
 use postern_web::ui::Site;
 use postern_web::ui::factor::FactorCatalog;
 
-use crate::factors::webauthn::SecurityKeys;
+use crate::factors::passkey::PasskeyService;
 
 pub use api::IDENTIFICATION_OPTIONS;
 pub use challenge::{ChallengeTarget, read_challenge_response};
@@ -76,6 +76,6 @@ pub fn pages(sign_in: SignIn, factors: &FactorCatalog) -> Router {
 }
 
 /// Returns the JSON routes for signing in with a passkey.
-pub fn api_routes(keys: SecurityKeys) -> ApiRouter<Site> {
+pub fn api_routes(keys: PasskeyService) -> ApiRouter<Site> {
     api::routes().with_state(keys)
 }

@@ -4,9 +4,9 @@ use data_encoding::BASE64URL_NOPAD;
 use http::request::Parts;
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
-use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::passkey::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
-use postern_core::model::{FactorLevel, KeyResponseError, SessionContext};
+use postern_core::model::{FactorLevel, PasskeyError, SessionContext};
 use postern_core::rules::Availability;
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
@@ -16,14 +16,14 @@ use postern_web::ui::factor::FactorCatalog;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{ReturnApplication, pending_authorization, return_application};
 
-use super::api::KEY_OPTIONS;
+use super::api::PASSKEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verification_routes};
 use super::service::{FactorsToReview, SignIn, SignInOutcome};
 use super::{access_code, factor_review};
 use crate::challenge::ChallengeTarget;
 use crate::factors::email::SendReceipt;
 use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView};
-use crate::factors::webauthn::{SecurityKeys, passkey_form};
+use crate::factors::passkey::{PasskeyService, passkey_form};
 use crate::paths;
 
 const PAGE: Page = Page::SIGN_IN;
@@ -31,7 +31,7 @@ const PAGE: Page = Page::SIGN_IN;
 /// The flash message field for the credential ID of a removed passkey that the user has tried to sign in with.
 pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 
-pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
+pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: PASSKEY_OPTIONS };
 
 pub fn routes(sign_in: &SignIn, factors: &FactorCatalog) -> Router<SignIn> {
     verification_routes::<VerifyFactor>(sign_in, factors, FactorLevel::Code, StartSession::Always, PAGE)
@@ -60,7 +60,7 @@ async fn load_page(visitor: Visitor, State(sign_in): State<SignIn>) -> UiResult 
 
 async fn load_first_step(visitor: &Visitor, sign_in: &SignIn, flash: FlashMessage) -> UiResult {
     // Only error messages need the countdown script. Leave it out otherwise, so that the page loads faster.
-    let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["security-key.js"] };
+    let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["webauthn.js"] };
     let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
     let has_expired = is_blank && visitor.context.session.pending.is_some();
     let flash = if has_expired { Refusal::NoSignIn.into() } else { flash };
@@ -250,7 +250,7 @@ pub async fn answer_sign_in(
 async fn verify_passkey(answer: SecretText) -> UiResult {
     let visitor: Visitor = extract().await?;
     let sign_in = VerifyPasskey::state();
-    let keys = SecurityKeys::new(&sign_in.identity);
+    let keys = PasskeyService::new(&sign_in.identity);
 
     if visitor.context.is_signed_in() {
         return Ok(already_signed_in());
@@ -267,7 +267,7 @@ async fn verify_passkey(answer: SecretText) -> UiResult {
         {
             load_first_step(&visitor, &sign_in, refusal.into()).await
         }
-        Err(UseCaseError::Refused(refusal @ Refusal::BadAssertion(KeyResponseError::RemovedKey))) => {
+        Err(UseCaseError::Refused(refusal @ Refusal::BadAssertion(PasskeyError::RemovedKey))) => {
             Ok(Reply::flash(refusal, PAGE).with(REMOVED_PASSKEY, BASE64URL_NOPAD.encode(answer.credential_id())))
         }
         Err(error) => Err(error.into()),

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
+use postern_core::factor::{email_code, hotp, passkey, recovery_codes, totp};
 use postern_core::model::{
-    AddressError, ChangeNumber, FactorRecord, KeyResponseError, NextAttempt, Secret, SendLimit, User,
+    AddressError, ChangeNumber, FactorRecord, NextAttempt, PasskeyError, Secret, SendLimit, User,
 };
 use postern_identity::email::FactorSummary;
 use postern_identity::factor_method::{Choice, Delivery, SentCode};
@@ -44,7 +44,7 @@ pub fn samples(samples: &mut Samples) {
 }
 
 fn wiki() -> ReturnApplication {
-    ReturnApplication { name: "Wiki".to_owned(), host: Some("wiki.example.org".to_owned()), page: Page::GATE }
+    ReturnApplication { name: "Wiki".to_owned(), host: Some("wiki.example.org".to_owned()), page: Page::FORWARD_AUTH }
 }
 
 fn add(samples: &mut Samples, name: &str, step: impl FnOnce() -> AnyView) {
@@ -58,14 +58,14 @@ fn first_steps(samples: &mut Samples) {
         ("ask", FlashMessage::default(), true),
         ("ask-remembered", FlashMessage::default(), true),
         ("ask-unsaved", FlashMessage::default(), true),
-        ("unknown-passkey", Refusal::BadAssertion(KeyResponseError::UnknownKey).into(), false),
+        ("unknown-passkey", Refusal::BadAssertion(PasskeyError::UnknownKey).into(), false),
         (
             "removed-passkey",
-            FlashMessage::from(Refusal::BadAssertion(KeyResponseError::RemovedKey))
+            FlashMessage::from(Refusal::BadAssertion(PasskeyError::RemovedKey))
                 .with(super::page::REMOVED_PASSKEY, "3q2-7w"),
             false,
         ),
-        ("unverified-passkey", echoed("", Refusal::BadAssertion(KeyResponseError::UserNotVerified)), true),
+        ("unverified-passkey", echoed("", Refusal::BadAssertion(PasskeyError::UserNotVerified)), true),
         ("ask-bad", echoed("ada@", NOT_AN_ADDRESS), true),
         ("ask-wait", echoed(ADDRESS, too_many_sends()), true),
         ("signed-out", Outcome::SignedOut.into(), false),
@@ -102,13 +102,13 @@ fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kind_count
         _ => UNTHROTTLED,
     };
     let mut choices = vec![
-        choice(security_key::KIND, None, UNTHROTTLED),
+        choice(passkey::KIND, None, UNTHROTTLED),
         choice(totp::KIND, Some(PHONE), UNTHROTTLED),
         choice(hotp::KIND, Some("The grey token"), NextAttempt::Never),
         choice(recovery_codes::KIND, None, UNTHROTTLED),
     ];
     choices.retain(|other| other.kind != *kind);
-    choices.insert(0, choice(kind.clone(), (*kind == security_key::KIND).then_some("Security key 1"), next));
+    choices.insert(0, choice(kind.clone(), (*kind == passkey::KIND).then_some("Security key 1"), next));
     render(flow, &choices[..kind_count], refusal)
 }
 
@@ -141,7 +141,7 @@ fn second_steps(samples: &mut Samples) {
     let app = totp::KIND;
     let token = hotp::KIND;
     let recovery = recovery_codes::KIND;
-    let key = security_key::KIND;
+    let key = passkey::KIND;
 
     for (name, kind, refusal) in [
         ("app", &app, None),
@@ -164,12 +164,12 @@ fn second_steps(samples: &mut Samples) {
         ("recovery-locked", &recovery, Some(Refusal::Blocked)),
         ("key", &key, None),
         ("key-missing", &key, Some(Refusal::Missing)),
-        ("key-late", &key, invalid(KeyResponseError::NoCeremony)),
-        ("key-elsewhere", &key, invalid(KeyResponseError::OriginMismatch)),
-        ("key-unknown", &key, invalid(KeyResponseError::UnknownKey)),
-        ("key-untouched", &key, invalid(KeyResponseError::UserNotPresent)),
-        ("key-malformed", &key, invalid(KeyResponseError::Malformed)),
-        ("key-signature", &key, invalid(KeyResponseError::Signature)),
+        ("key-late", &key, invalid(PasskeyError::NoCeremony)),
+        ("key-elsewhere", &key, invalid(PasskeyError::OriginMismatch)),
+        ("key-unknown", &key, invalid(PasskeyError::UnknownKey)),
+        ("key-untouched", &key, invalid(PasskeyError::UserNotPresent)),
+        ("key-malformed", &key, invalid(PasskeyError::Malformed)),
+        ("key-signature", &key, invalid(PasskeyError::Signature)),
         ("key-cloned", &key, Some(Refusal::Cloned { factor: FactorId::from([1; 16]) })),
         ("key-often", &key, Some(Refusal::TooManyChallenges { until: soon })),
         ("key-throttled", &key, throttled()),
@@ -264,12 +264,11 @@ fn step_ups(samples: &mut Samples) {
 
     add("app", &|| ask("delete", factor(totp::KIND, None)));
     add("rename", &|| ask("rename", factor(totp::KIND, None)));
-    add("role", &|| ask("role", factor(security_key::KIND, None)));
-    add("key", &|| ask("end-others", factor(security_key::KIND, None)));
+    add("role", &|| ask("role", factor(passkey::KIND, None)));
+    add("key", &|| ask("end-others", factor(passkey::KIND, None)));
     add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG_CODE)));
 
-    let again =
-        |path, reason| challenge_step(Some(&interrupted_form(path)), Some(reason), factor(security_key::KIND, None));
+    let again = |path, reason| challenge_step(Some(&interrupted_form(path)), Some(reason), factor(passkey::KIND, None));
     let spare = || "The spare key".to_owned();
     add("not-confirmed", &|| again("role", InsufficientProof::KeyNotConfirmed { id: [1; 16].into(), name: spare() }));
     add("not-approved", &|| again("delete", InsufficientProof::KeyNotApproved { name: spare() }));

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
-use postern_core::factor::{recovery_codes, security_key};
+use postern_core::factor::{passkey, recovery_codes};
 use postern_core::model::{
     ChangeNumber, Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Language,
     PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
@@ -269,18 +269,18 @@ impl SignIn {
         };
 
         let is_recovery = review.is_some();
-        let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
+        let is_trusted_browser = assurance::requires_second_factor(user) && !is_recovery;
         let link = user.account.as_ref().and_then(|account| account.recovery_link).filter(|_| is_recovery);
         let recovery_issuer = link.and_then(|link| link.issuer).map(Box::new);
         let origin =
-            Some(SessionOrigin { is_remembered, is_recovery, recovery_issuer, ..session_origin(context, device) });
+            Some(SessionOrigin { is_trusted_browser, is_recovery, recovery_issuer, ..session_origin(context, device) });
         let entry = SessionEntry { origin, ..session_entry(context, device, user.find_by_kind(&EMAIL), tx.now)? };
         let epoch = user.sign_in_epoch().filter(|_| is_recovery).unwrap_or(attempt.epoch);
         let new_session = NewAccountSession::new(entry, epoch, attempt.device);
 
         // A concurrent request may have added a second factor or changed the email address. So check again, inside the
         // transaction, that the user may sign in by email alone.
-        let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
+        let may_sign_in = !is_trusted_browser || self.trusts_browser(user, context, tx.now);
         if !may_sign_in || !has_address(user, attempt.address)? || !new_session.is_valid(user) {
             return Err(Refusal::NoSignIn.into());
         }
@@ -521,7 +521,7 @@ impl SignIn {
     ) -> Result<bool, InternalError> {
         let found =
             self.identity.repository.find_for_browser(address, &context.browser, self.identity.backend.now()).await?;
-        Ok(found.is_some_and(|found| found.known_device(&context.browser).is_some()))
+        Ok(found.is_some_and(|found| found.known_browser(&context.browser).is_some()))
     }
 
     /// Returns for how many days a trusted browser may skip the second factor, or `None` if the feature is disabled.
@@ -620,7 +620,7 @@ fn session_entry(
 fn should_offer_passkey(user: &User) -> bool {
     user.account.as_ref().is_some_and(|account| !account.was_offered_passkey && account.suspended.is_empty())
         && assurance::required_level(user) == FactorLevel::Code
-        && confirmed_factors(user, &security_key::KIND).next().is_none()
+        && confirmed_factors(user, &passkey::KIND).next().is_none()
 }
 
 fn confirmed_factors<'h>(user: &'h User, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {

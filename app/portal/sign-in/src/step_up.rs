@@ -2,7 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{email_code, security_key};
+use postern_core::factor::{email_code, passkey};
 use postern_core::metrics;
 use postern_core::model::FactorLevel;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
@@ -165,7 +165,7 @@ async fn resume(visitor: &Visitor, sessions: &SessionService, verified: FactorId
 
     // If the verified passkey lacks the rights for the action, ask for another passkey. This is not a security check:
     // the action checks its own authorisation.
-    if pending.accepted_kinds == [security_key::KIND]
+    if pending.accepted_kinds == [passkey::KIND]
         && let Ok(state) = sessions.load_state(&visitor.context).await
         && InsufficientProof::is_wrong_key(&state, &pending)
     {

@@ -1,7 +1,7 @@
 //! Compares the methods under two threats that the walkthrough cannot simulate: a compromised mailbox and a compromised
 //! server.
 
-use postern_core::factor::{email_code, security_key};
+use postern_core::factor::{email_code, passkey};
 use postern_core::rules::limits;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
@@ -38,7 +38,7 @@ impl Comparison {
                 cell(Exposure::Full, t!("comparison-every-code"), t!("comparison-every-code", "text")),
                 cell(Exposure::Brief, t!("comparison-recent-codes"), expiry),
             ]
-        } else if *kind == security_key::KIND {
+        } else if *kind == passkey::KIND {
             let reason = if self.has_demo_key {
                 t!("comparison-public-key", "demo-key")
             } else {

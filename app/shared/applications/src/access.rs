@@ -31,7 +31,7 @@ pub struct Principal {
     /// When the account last verified an email code. `None` if its address has not been proved.
     mailbox_verified_at: Option<Timestamp>,
     has_second_factor: bool,
-    has_waiting_key: bool,
+    has_waiting_passkey: bool,
     /// Whether it has an authenticator app or a hardware token, which RADIUS needs.
     has_authenticator: bool,
     /// The ids of the applications that failed attempts have locked.
@@ -63,7 +63,7 @@ impl Principal {
             ends_at: user.ends_at(),
             mailbox_verified_at: email.and_then(|email| email.last_used_at),
             has_second_factor,
-            has_waiting_key: user.has_waiting_key(),
+            has_waiting_passkey: user.has_waiting_passkey(),
             has_authenticator: !code_kinds(user).is_empty(),
             locked_applications: account.organisation.radius_failures.locked().map(str::to_owned).collect(),
             minimum_level: minimum_level(has_second_factor, settings),
@@ -83,7 +83,7 @@ impl Principal {
             ends_at: row.ends_at,
             mailbox_verified_at: Some(now),
             has_second_factor,
-            has_waiting_key: row.has_waiting_key,
+            has_waiting_passkey: row.has_waiting_passkey,
             has_authenticator: has_second_factor,
             locked_applications: Vec::new(),
             minimum_level: minimum_level(has_second_factor, settings),
@@ -361,7 +361,7 @@ impl Catalog {
     /// Returns the applications that an account can open now, but not once their stricter level has started, each with
     /// that level. The earliest comes first. Somebody whose key awaits approval has done what they can, and gets none.
     pub fn upcoming_levels(&self, principal: &Principal, now: Timestamp) -> Vec<(&Application, UpcomingLevel)> {
-        if principal.has_waiting_key {
+        if principal.has_waiting_passkey {
             return Vec::new();
         }
         let upcoming = |application| {

@@ -28,7 +28,8 @@ impl Catalog {
         names.into_iter().collect()
     }
 
-    /// Returns whether a host belongs to the same stored application as when the password was created, or still to none.
+    /// Returns whether a host belongs to the same stored application as when the password was created, or still to
+    /// none.
     pub fn has_same_application(&self, password: &AppPassword, host: &str) -> bool {
         password.applications.get(host).map(String::as_str) == self.stored_application_id(host)
     }

@@ -95,8 +95,8 @@ pub struct UpcomingLevel {
 
 impl UpcomingLevel {
     /// Returns whether only a passkey or a security key reaches the level.
-    pub const fn needs_key(self) -> bool {
-        self.level >= FactorLevel::Key.number()
+    pub const fn needs_passkey(self) -> bool {
+        self.level >= FactorLevel::Passkey.number()
     }
 }
 

@@ -1,7 +1,7 @@
 //! The applications that Postern protects, and the groups by which they admit people.
 //!
-//! The protocols and the console are in `app/organisation`. This crate is below them, because an account's pages list its
-//! applications, and an invitation gives groups. On a portal without applications, the [`Catalog`] is simply empty.
+//! The protocols and the console are in `app/organisation`. This crate is below them, because an account's pages list
+//! its applications, and an invitation gives groups. On a portal without applications, the [`Catalog`] is simply empty.
 //!
 //! Whatever uses the store fails if it is unavailable or a record is unreadable. `# Errors` sections omit both.
 //!

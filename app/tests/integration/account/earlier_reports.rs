@@ -201,8 +201,9 @@ async fn recovery_stops_what_was_issued_since_a_disowned_method_but_not_since_a_
         let state = app.portal.identity.sessions.load_state(&ada.context).await.done();
         assert!(state.user().factor(planted).is_none());
         for ((invitation, (key, secret)), works) in [(before, true), (after, !is_disowned)] {
-            let caller = app.portal.mfa_api.authenticate(network(1), key.as_str(), secret.to_text().expose()).await;
-            assert_eq!(caller.is_ok(), works, "API key, disowned: {is_disowned}");
+            let authenticated =
+                app.portal.mfa_api.authenticate(network(1), key.as_str(), secret.to_text().expose()).await;
+            assert_eq!(authenticated.is_ok(), works, "API key, disowned: {is_disowned}");
             assert_eq!(app.portal.sign_in.read_invitation(&invitation).await.is_ok(), works, "disowned: {is_disowned}");
         }
     }

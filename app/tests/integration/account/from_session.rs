@@ -28,7 +28,7 @@ async fn factor_is_dropped_only_if_the_visitor_skips_it() {
     let app = TestApp::open().await;
     let (visitor, _, id) = enrolled_visitor(&app).await;
     visitor.enrol_hotp().await;
-    app.portal.security_keys.begin_registration(&visitor.context, None).await.done();
+    app.portal.passkeys.begin_registration(&visitor.context, None).await.done();
     assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotConfirmed);
 
     let skipped = visitor.factor(&token::KIND).await.expect("a token");

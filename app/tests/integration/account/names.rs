@@ -1,6 +1,6 @@
 //! Renaming factors and validating their names.
 
-use postern_core::factor::{email_code, recovery_codes, security_key, totp};
+use postern_core::factor::{email_code, passkey, recovery_codes, totp};
 use postern_core::model::{FactorKind, Refusal, RequestField};
 use postern_testing::{BACKED_UP, BACKUP_ELIGIBLE};
 
@@ -18,7 +18,7 @@ async fn email_factor_and_recovery_codes_cannot_be_renamed() {
             .notifications_sent_by(async {
                 let renamed = app.portal.identity.factor_editor.rename_factor(&ada.context, id, BOB).await;
                 assert_eq!(renamed.refusal(), Refusal::FixedName);
-                assert_eq!(app.portal.security_keys.rename(&ada.context, id, BOB).await.refusal(), Refusal::FixedName);
+                assert_eq!(app.portal.passkeys.rename(&ada.context, id, BOB).await.refusal(), Refusal::FixedName);
             })
             .await;
         assert!(emails.is_empty());
@@ -38,7 +38,7 @@ async fn email_factor_and_recovery_codes_cannot_be_renamed() {
 async fn rename_strips_invisible_characters_and_rejects_bidi_controls() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
-    let id = ada.factor(&security_key::KIND).await.expect("a key");
+    let id = ada.factor(&passkey::KIND).await.expect("a key");
 
     let renamed = app
         .portal
@@ -59,7 +59,7 @@ async fn rename_strips_invisible_characters_and_rejects_bidi_controls() {
 async fn name_cannot_pass_for_an_approval_code() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
-    let id = ada.factor(&security_key::KIND).await.expect("a key");
+    let id = ada.factor(&passkey::KIND).await.expect("a key");
 
     // The last has a Cyrillic letter in place of B.
     for bad in ["Fingerprint 8DB3-B00A-CF42-72BC-4887", "8db3 bOOa cf42 72bc 4887", "8D\u{412}3.B00A.CF42.72BC.4887"] {
@@ -84,7 +84,7 @@ async fn owner_is_notified_once_when_security_key_becomes_backup_eligible() {
     assert!(app.notifications_sent_by(ada.step_up_with(&mut key)).await.is_empty(), "once");
 
     let kinds: Vec<FactorKind> = ada.enrolled().await;
-    assert!(kinds.contains(&security_key::KIND));
+    assert!(kinds.contains(&passkey::KIND));
 }
 
 #[tokio::test]

@@ -1,8 +1,8 @@
 //! "This wasn't me" links: revoking sessions, suspending factors and reverting email address changes.
 
 use postern_core::engine::Result;
-use postern_core::factor::{self, security_key};
-use postern_core::model::{EventKind, KeyResponseError, Refusal};
+use postern_core::factor::{self, passkey};
+use postern_core::model::{EventKind, PasskeyError, Refusal};
 use postern_self_service::RestoreRequirement;
 use postern_testing::Authenticator;
 
@@ -282,9 +282,9 @@ async fn reported_first_passkey_is_suspended_until_an_admin_approves_it_and_then
     assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
     assert_eq!(app.portal.accounts.keep_factor(&ada.signed_in(), id).await.refusal(), Refusal::ApprovedKeyNeeded);
 
-    app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
+    app.portal.admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
     let refusal = eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal();
-    assert_eq!(refusal, Refusal::BadAssertion(KeyResponseError::UserNotVerified));
+    assert_eq!(refusal, Refusal::BadAssertion(PasskeyError::UserNotVerified));
 
     let ada = app.visitor().await.begin_sign_in(ADA).await;
     ada.submit_factor(&ada.key_assertion(&mut key).await).await.done();
@@ -294,7 +294,7 @@ async fn reported_first_passkey_is_suspended_until_an_admin_approves_it_and_then
 #[tokio::test]
 async fn suspended_passkey_is_identified_by_its_signature_but_proves_nothing() {
     let app = TestApp::open().await;
-    let keys = &app.portal.security_keys;
+    let keys = &app.portal.passkeys;
     let (ada, phone) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
     let id = ada.register(&mut key).await;
@@ -303,7 +303,7 @@ async fn suspended_passkey_is_identified_by_its_signature_but_proves_nothing() {
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     let sign = async |key: &mut Authenticator| {
         let options = serde_json::json!(keys.begin_identification(&ada.context).await.done());
-        security_key::AuthenticationResponse::parse(&key.get(&options, ORIGIN, |_| {}).to_string()).expect("a response")
+        passkey::AuthenticationResponse::parse(&key.get(&options, ORIGIN, |_| {}).to_string()).expect("a response")
     };
     let forged = sign(&mut Authenticator { secret: [0x77; 32], ..key.clone() }).await;
     assert!(keys.identify(&ada.context, &forged).await.is_err());
@@ -323,11 +323,11 @@ async fn totp_session_cannot_reinstate_suspended_key_if_an_approved_key_exists()
     report_latest(&app).await;
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     let approval_code = ada.approval_code(ada.register(&mut Authenticator::new(2)).await).await;
-    app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
+    app.portal.admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
 
     let refusal = app.portal.accounts.keep_factor(&ada.signed_in(), id).await.refusal();
 
-    assert_eq!(refusal, Refusal::StepUp { with: vec![security_key::KIND] });
+    assert_eq!(refusal, Refusal::StepUp { with: vec![passkey::KIND] });
 }
 
 #[tokio::test]

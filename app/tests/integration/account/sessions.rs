@@ -48,8 +48,8 @@ async fn assert_no_session(session: &Visitor) {
     );
     assert_eq!(portal.totp.begin_enrolment(context, Setting::default(), None).await.refusal(), no_session);
     assert_eq!(portal.hotp.begin_enrolment(context, hotp::Setting::default(), None).await.refusal(), no_session);
-    assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), no_session);
-    assert_eq!(portal.security_keys.begin_authentication(context).await.refusal(), no_session);
+    assert_eq!(portal.passkeys.begin_registration(context, None).await.refusal(), no_session);
+    assert_eq!(portal.passkeys.begin_authentication(context).await.refusal(), no_session);
     assert_eq!(portal.identity.factor_editor.rename_factor(context, id, "Mine").await.refusal(), no_session);
     assert_eq!(portal.identity.factor_editor.remove_factor(context, id).await.refusal(), no_session);
 }
@@ -275,7 +275,7 @@ async fn factor_removal_lowers_level_of_current_session() {
     let phone = ada.enrol_totp().await;
     assert_eq!(ada.level().await, 3);
 
-    ada.remove(&postern_core::factor::security_key::KIND).await.done();
+    ada.remove(&postern_core::factor::passkey::KIND).await.done();
     assert_eq!(ada.level().await, 2);
     assert!(ada.has_valid_session().await);
 

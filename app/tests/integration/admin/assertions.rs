@@ -23,7 +23,7 @@ async fn every_change_to_an_account_with_a_role_needs_an_assertion() {
     let by_passkey = ada.as_admin_with_assertion().await;
 
     for (action, value) in [
-        (AccountAction::Unblock, ""),
+        (AccountAction::Unlock, ""),
         (AccountAction::EndSessions, ""),
         (AccountAction::ResetFactors, ""),
         (AccountAction::OpenEnrolment, ""),
@@ -82,12 +82,12 @@ async fn cookie_of_an_administrator_unlocks_an_account_no_more_often_than_the_he
     let mut results = Vec::new();
     for _ in 0..20 {
         results
-            .push(by_cookie.unblock(&BOB).await.map_err(|error| error.into_refusal().expect("a refusal").is_step_up()));
+            .push(by_cookie.unlock(&BOB).await.map_err(|error| error.into_refusal().expect("a refusal").is_step_up()));
     }
     results.dedup();
     assert_eq!(results, [Ok(()), Err(true)]);
 
-    ada.as_admin_with_assertion().await.accounts().unblock(&BOB).await.done();
+    ada.as_admin_with_assertion().await.accounts().unlock(&BOB).await.done();
 }
 
 #[tokio::test]
@@ -104,7 +104,7 @@ async fn token_can_disable_an_account_with_a_role_and_do_nothing_else_to_it() {
         (AccountAction::RecoveryLink, ""),
         (AccountAction::ResetFactors, ""),
         (AccountAction::EndSessions, ""),
-        (AccountAction::Unblock, ""),
+        (AccountAction::Unlock, ""),
         (AccountAction::OpenEnrolment, ""),
         (AccountAction::SetName, "Eve"),
         (AccountAction::SetEndDate, "2099-03-31"),

@@ -2,8 +2,8 @@
 
 use postern_admin::{AdminRefusal, AuditQuery};
 use postern_core::engine::Result;
-use postern_core::factor::security_key::{AuthenticationResponse, RequestChallengeResponse};
-use postern_core::model::{EventKind, FactorId, KeyResponseError, Refusal, Role};
+use postern_core::factor::passkey::{AuthenticationResponse, RequestChallengeResponse};
+use postern_core::model::{EventKind, FactorId, PasskeyError, Refusal, Role};
 use postern_testing::Authenticator;
 use serde_json::json;
 
@@ -12,8 +12,8 @@ use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, sign_in_admin};
 
 impl Visitor {
     /// Confirms `key` for the role with an assertion of `signer`.
-    pub async fn confirm_for_role(&self, key: FactorId, signer: &mut Authenticator) -> Result<()> {
-        let keys = &self.app.portal.security_keys;
+    pub async fn make_console_passkey(&self, key: FactorId, signer: &mut Authenticator) -> Result<()> {
+        let keys = &self.app.portal.passkeys;
         let options = keys.begin_role_confirmation(&self.context, key).await?;
         keys.finish_role_confirmation(&self.context, key, &sign(signer, &options)).await
     }
@@ -40,8 +40,8 @@ async fn confirmation_is_audited_and_outlasts_the_key_that_made_it() {
     let (third_id, mut third) = add_key(&ada, 3).await;
     assert!(!opens_console(&app, &mut third).await);
 
-    ada.confirm_for_role(second_id, &mut key).await.done();
-    ada.confirm_for_role(third_id, &mut second).await.done();
+    ada.make_console_passkey(second_id, &mut key).await.done();
+    ada.make_console_passkey(third_id, &mut second).await.done();
     app.portal.identity.factor_editor.remove_factor(&ada.context, second_id).await.done();
 
     assert!(opens_console(&app, &mut third).await);
@@ -53,7 +53,7 @@ async fn confirmation_is_audited_and_outlasts_the_key_that_made_it() {
 #[tokio::test]
 async fn assertion_for_a_step_up_or_for_another_key_confirms_nothing() {
     let app = TestApp::open().await;
-    let keys = &app.portal.security_keys;
+    let keys = &app.portal.passkeys;
     let (ada, mut key) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let (spare, _) = add_key(&ada, 2).await;
     let (other, _) = add_key(&ada, 3).await;
@@ -62,7 +62,7 @@ async fn assertion_for_a_step_up_or_for_another_key_confirms_nothing() {
     let for_other = keys.begin_role_confirmation(&ada.context, other).await.done();
     for options in [for_step_up, for_other] {
         let result = keys.finish_role_confirmation(&ada.context, spare, &sign(&mut key, &options)).await;
-        assert_eq!(result.refusal(), Refusal::BadAssertion(KeyResponseError::NoCeremony));
+        assert_eq!(result.refusal(), Refusal::BadAssertion(PasskeyError::NoCeremony));
     }
 }
 
@@ -72,8 +72,8 @@ async fn key_cannot_confirm_itself_in_a_session_with_a_fresh_proof_of_the_role()
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
     let (id, mut spare) = add_key(&ada, 2).await;
 
-    let refusal = ada.confirm_for_role(id, &mut spare).await.refusal();
-    assert_eq!(refusal, Refusal::BadAssertion(KeyResponseError::UnknownKey));
+    let refusal = ada.make_console_passkey(id, &mut spare).await.refusal();
+    assert_eq!(refusal, Refusal::BadAssertion(PasskeyError::UnknownKey));
 }
 
 #[tokio::test]
@@ -87,18 +87,18 @@ async fn key_must_be_approved_and_verified_in_the_same_session() {
     let (waiting, _) = add_key(&by_code, 3).await;
 
     for id in [elsewhere, waiting] {
-        assert_eq!(by_code.confirm_for_role(id, &mut key).await.refusal(), Refusal::NotEnrolled);
+        assert_eq!(by_code.make_console_passkey(id, &mut key).await.refusal(), Refusal::NotEnrolled);
     }
 }
 
 #[tokio::test]
 async fn promotion_voids_confirmations_and_those_under_way() {
     let app = TestApp::open().await;
-    let keys = &app.portal.security_keys;
+    let keys = &app.portal.passkeys;
     let (ada, mut key) = sign_in_admin(&app, ADA, Role::Auditor).await;
     let (second_id, mut second) = add_key(&ada, 2).await;
     let (third_id, _) = add_key(&ada, 3).await;
-    ada.confirm_for_role(second_id, &mut key).await.done();
+    ada.make_console_passkey(second_id, &mut key).await.done();
     let options = keys.begin_role_confirmation(&ada.context, third_id).await.done();
 
     app.portal.organisation.management.roles().grant_role(&ADA, Role::Administrator, None).await.done();
@@ -116,18 +116,18 @@ async fn report_undoes_a_chain_of_confirmations_but_not_earlier_ones_or_an_admin
     let (reported_id, mut reported) = add_key(&ada, 3).await;
     let (chained_id, mut chained) = add_key(&ada, 4).await;
     let (vouched_id, mut vouched) = add_key(&ada, 5).await;
-    ada.confirm_for_role(earlier_id, &mut key).await.done();
+    ada.make_console_passkey(earlier_id, &mut key).await.done();
     app.deliver_and_wait_for_digest().await;
     app.advance(HOUR * 24);
 
     let ada = app.visitor().await.sign_in_with_passkey(&mut reported).await;
-    ada.confirm_for_role(reported_id, &mut key).await.done();
+    ada.make_console_passkey(reported_id, &mut key).await.done();
     let link = ticket(&app).await;
     for (id, key) in [(chained_id, &mut chained), (vouched_id, &mut vouched)] {
         ada.step_up_with(key).await;
-        ada.confirm_for_role(id, &mut reported).await.done();
+        ada.make_console_passkey(id, &mut reported).await.done();
     }
-    app.portal.admin.accounts().approve_key(&ADA, &ada.approval_code(vouched_id).await).await.done();
+    app.portal.admin.accounts().approve_passkey(&ADA, &ada.approval_code(vouched_id).await).await.done();
 
     let mailbox_reader = app.visitor().await.context;
     let details = app.portal.reports.preview(&mailbox_reader, &link, None).await.done();
@@ -148,13 +148,13 @@ async fn only_another_administrator_confirms_a_key_by_its_approval_code() {
     let approval_code = ada.approval_code(id).await;
 
     let own = ada.as_admin().await.expect("an administrator");
-    assert_eq!(own.accounts().approve_key(&ADA, &approval_code).await.refusal(), AdminRefusal::OwnAccount);
+    assert_eq!(own.accounts().approve_passkey(&ADA, &approval_code).await.refusal(), AdminRefusal::OwnAccount);
     assert_eq!(
         own.roles().grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.refusal(),
         AdminRefusal::OwnAccount
     );
     assert!(!opens_console(&app, &mut spare).await);
 
-    bob.as_admin_with_assertion().await.accounts().approve_key(&ADA, &approval_code).await.done();
+    bob.as_admin_with_assertion().await.accounts().approve_passkey(&ADA, &approval_code).await.done();
     assert!(opens_console(&app, &mut spare).await);
 }

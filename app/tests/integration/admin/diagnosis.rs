@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_admin::SignInMethod::{EmailCode, Invitation, Passkey, RecoveryCode, RecoveryLink, SecondFactor};
 use postern_admin::{Reason, SignInMethod};
-use postern_core::factor::{security_key, totp};
+use postern_core::factor::{passkey, totp};
 use postern_core::model::{FactorKind, Language, Refusal, Role, SendLimit};
 use postern_core::port::DeliveryError;
 use postern_core::rules::{AllowListEntry, SignUp};
@@ -237,7 +237,7 @@ async fn admins_changes_to_key_role_and_address_are_reported() {
     let admin = &app.portal.organisation.management;
     let (ada, _) = with_key(&app).await;
     ada.enrol_totp().await;
-    remove_as_admin(&ada, &security_key::KIND).await;
+    remove_as_admin(&ada, &passkey::KIND).await;
     admin.roles().grant_role(&ADA, Role::Auditor, None).await.done();
     admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
 

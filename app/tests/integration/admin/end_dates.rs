@@ -87,8 +87,7 @@ async fn api_key_that_is_issued_later_ends_with_its_owner() {
     let mfa_api = &app.portal.mfa_api;
     email_account(&app).await;
     set_end_date(&app, app.now() + MINUTE).await;
-    let (key, secret) =
-        mfa_api.create_for_admin(&address(ADA), app.portal.admin.caller().actor()).await.expect("a key");
+    let (key, secret) = mfa_api.create_for_admin(&address(ADA), app.portal.admin.actor()).await.expect("a key");
     let secret = secret.to_text();
     let works = async || mfa_api.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
 
@@ -103,8 +102,7 @@ async fn api_key_that_an_address_already_had_ends_with_its_new_owner() {
         let app = TestApp::open().await;
         let admin = &app.portal.organisation.management;
         let mfa_api = &app.portal.mfa_api;
-        let (key, secret) =
-            mfa_api.create_for_admin(&address(key_address), admin.caller().actor()).await.expect("a key");
+        let (key, secret) = mfa_api.create_for_admin(&address(key_address), admin.actor()).await.expect("a key");
         let secret = secret.to_text();
         let works = async || mfa_api.authenticate(Network::LOCAL, key.as_str(), secret.expose()).await.is_ok();
         app.take_emails().await;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::model::{Network, Permission, Role};
 use postern_management::{Authorizer, NewAdminToken};
-use postern_sso::gate::AppPasswordRequest;
+use postern_sso::forward_auth::AppPasswordRequest;
 
 use crate::harness::accounts::{BOB, email_account};
 use crate::harness::restore::{back_up, restore_over};

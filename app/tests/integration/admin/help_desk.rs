@@ -50,16 +50,16 @@ async fn help_desk_unlocks_an_account_three_times_a_day_and_an_administrator_alw
     let until = app.now() + HOUR * 24;
 
     for _ in 0..3 {
-        accounts.unblock(&ADA).await.done();
+        accounts.unlock(&ADA).await.done();
     }
-    let refused = colleague.as_admin().await.expect("a role").accounts().unblock(&ADA).await;
+    let refused = colleague.as_admin().await.expect("a role").accounts().unlock(&ADA).await;
     assert_eq!(refused.refusal(), AdminRefusal::TooManyUnlocks { until });
-    accounts.unblock(&BOB).await.done();
-    app.portal.admin.accounts().unblock(&ADA).await.done();
+    accounts.unlock(&BOB).await.done();
+    app.portal.admin.accounts().unlock(&ADA).await.done();
 
     app.advance(HOUR * 24);
     let colleague = app.visitor().await.sign_in_with_passkey(&mut key).await;
-    colleague.as_admin().await.expect("a role").accounts().unblock(&ADA).await.done();
+    colleague.as_admin().await.expect("a role").accounts().unlock(&ADA).await.done();
 }
 
 #[tokio::test]
@@ -68,7 +68,7 @@ async fn help_desk_has_no_other_way_to_make_email_codes_short_again() {
     app.account(ADA).await;
     let accounts = help_desk(&app).await.accounts();
     for _ in 0..3 {
-        accounts.unblock(&ADA).await.done();
+        accounts.unlock(&ADA).await.done();
     }
     for _ in 0..2 {
         let guesser = app.visitor().await;
@@ -79,7 +79,7 @@ async fn help_desk_has_no_other_way_to_make_email_codes_short_again() {
         }
     }
 
-    accounts.unblock(&ADA).await.refusal();
+    accounts.unlock(&ADA).await.refusal();
     accounts.reset_factors(&ADA).await.done();
     accounts.issue_recovery_link(&ADA).await.done();
 

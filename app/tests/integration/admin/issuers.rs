@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_admin::{AdminRefusal, AuditQuery, Reason};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{Language, Network, Permission, Refusal, Role, Secret};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
@@ -160,8 +160,8 @@ async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
         let (browser, _) = sign_in_admin(&app, ROGUE, Role::Administrator).await;
         let owner = browser.as_admin_with_assertion().await;
         let thief = with_scopes(&browser, PERSONNEL).await;
-        let token = thief.caller().actor().token.as_ref().expect("a token").id;
-        let key = browser.factor(&security_key::KIND).await.expect("a key");
+        let token = thief.actor().token.as_ref().expect("a token").id;
+        let key = browser.factor(&passkey::KIND).await.expect("a key");
 
         thief.invitations().invite(staff(GRACE)).await.done();
         owner.invitations().invite(staff(BOB)).await.done();
@@ -361,7 +361,7 @@ async fn deleting_a_mistaken_invitation_leaves_the_api_keys_of_its_address_alone
     let admin = &app.portal.organisation.management;
     let mfa_api = &app.portal.mfa_api;
     let address = BOB.parse().expect("an address");
-    let (key, secret) = mfa_api.create_for_admin(&address, admin.caller().actor()).await.expect("an API key");
+    let (key, secret) = mfa_api.create_for_admin(&address, admin.actor()).await.expect("an API key");
     admin.invitations().invite(staff(BOB)).await.done();
 
     admin.accounts().delete(&BOB).await.done();

@@ -60,7 +60,7 @@ async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
     email_account(&app).await;
 
     let (key, secret) =
-        mfa_api.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
+        mfa_api.create_for_admin(&ADA.parse().expect("an address"), admin.actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
     let works = async || mfa_api.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();

@@ -1,7 +1,7 @@
 //! When a role works, the last administrator, and admin tokens.
 
 use postern_admin::{AccountAction, AccountOperation, AdminRefusal, AuditQuery};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_management::Management;
 use postern_management::{Authorizer, NewAdminToken};
@@ -14,7 +14,7 @@ use crate::harness::accounts::{
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, sign_in_admin};
 
 fn step_up<R: From<Refusal>>() -> R {
-    Refusal::StepUp { with: vec![security_key::KIND] }.into()
+    Refusal::StepUp { with: vec![passkey::KIND] }.into()
 }
 
 #[tokio::test]
@@ -22,14 +22,14 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let app = TestApp::open().await;
     let admin = &app.portal.organisation.management;
     let (ada, mut key) = with_key(&app).await;
-    let approval_code = ada.approval_code(ada.factor(&security_key::KIND).await.expect("a key")).await;
-    admin.accounts().approve_key(&ADA, &approval_code).await.done();
+    let approval_code = ada.approval_code(ada.factor(&passkey::KIND).await.expect("a key")).await;
+    admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
     assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::Forbidden));
     let ticket = app.issue_recovery_token(ADA).await;
     admin.roles().grant_role(&ADA, Role::Auditor, None).await.done();
     assert!(app.visitor().await.redeem(&ticket).await.is_err(), "the help desk may have issued the link");
     assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::KeyNotConfirmed));
-    admin.accounts().approve_key(&ADA, &approval_code).await.done();
+    admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
     ada.step_up_with(&mut key).await;
     assert!(ada.as_admin().await.is_ok());
 
@@ -48,7 +48,7 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
 async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
-    let approval_code = ada.approval_code(ada.factor(&security_key::KIND).await.expect("a key")).await;
+    let approval_code = ada.approval_code(ada.factor(&passkey::KIND).await.expect("a key")).await;
     app.advance(HOUR * 24 * 8);
     let emails = app.notifications_sent_by(async {
         app.visitor().await.sign_in_with_passkey(&mut key).await;
@@ -59,7 +59,7 @@ async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
             .grant_role(&ADA, Role::Administrator, Some(&approval_code))
             .await
             .done();
-        app.portal.admin.accounts().approve_key(&ADA, &approval_code).await.done();
+        app.portal.admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
     });
     let links: Vec<_> = emails.await.iter().filter_map(link_token_in).collect();
     assert_eq!(links.len(), 1, "only the sign-in can be reported");
@@ -78,10 +78,10 @@ async fn changes_need_a_fresh_key_and_reading_does_not() {
     let stale = ada.as_admin().await.expect("an admin");
     stale.inspection().account(&BOB).await.done();
 
-    assert_eq!(stale.accounts().unblock(&BOB).await.refusal(), step_up());
+    assert_eq!(stale.accounts().unlock(&BOB).await.refusal(), step_up());
 
     ada.step_up_with(&mut key).await;
-    ada.as_admin().await.expect("an admin").accounts().unblock(&BOB).await.done();
+    ada.as_admin().await.expect("an admin").accounts().unlock(&BOB).await.done();
 }
 
 #[tokio::test]
@@ -130,7 +130,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;
         assert_eq!(service.admin_tokens().create(new(1)).await.refusal(), AdminRefusal::Forbidden);
         let permissions = Permission::VARIANTS.iter().copied();
-        Some(permissions.filter(|permission| service.caller().has(*permission)).collect::<Vec<_>>())
+        Some(permissions.filter(|permission| service.has(*permission)).collect::<Vec<_>>())
     };
     assert_eq!(permissions(short.expose()).await, Some(scopes.to_vec()));
 
@@ -205,19 +205,19 @@ async fn admin_token_cannot_make_a_role_work() {
     let service = with_token(&app, &create_token(&ada).await).await.expect("a valid token");
 
     assert_eq!(service.roles().grant_role(&BOB, Role::Administrator, None).await.refusal(), AdminRefusal::NotWithToken);
-    assert_eq!(service.accounts().approve_key(&BOB, &approval_code).await.refusal(), AdminRefusal::NotWithToken);
+    assert_eq!(service.accounts().approve_passkey(&BOB, &approval_code).await.refusal(), AdminRefusal::NotWithToken);
     service.accounts().disable(&BOB).await.done();
     assert_eq!(service.accounts().enable(&BOB).await.refusal(), AdminRefusal::NotWithToken);
     app.portal.organisation.management.roles().revoke_role(&BOB).await.done();
     service.accounts().enable(&BOB).await.done();
-    service.accounts().approve_key(&BOB, &approval_code).await.done();
+    service.accounts().approve_passkey(&BOB, &approval_code).await.done();
 }
 
 #[tokio::test]
 async fn copied_cookie_cannot_use_the_role_to_outlast_a_report() {
     let app = TestApp::open().await;
     let (ada, _) = sign_in_admin(&app, ADA, Role::Administrator).await;
-    let owners_key = ada.factor(&security_key::KIND).await.expect("a key").to_string();
+    let owners_key = ada.factor(&passkey::KIND).await.expect("a key").to_string();
 
     let thief = ada.with_copied_cookie();
     let approval_code = thief.approval_code(thief.register(&mut Authenticator::new(2)).await).await;

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use postern_admin::{AccountQuery, AuditQuery};
 use postern_core::engine::Result;
-use postern_core::factor::security_key::RegistrationResponse;
-use postern_core::factor::{email_code, security_key};
-use postern_core::model::{KeyResponseError, Language, Refusal, RequestField, Role};
+use postern_core::factor::passkey::RegistrationResponse;
+use postern_core::factor::{email_code, passkey};
+use postern_core::model::{Language, PasskeyError, Refusal, RequestField, Role};
 use postern_core::rules::SignUp;
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
@@ -25,7 +25,7 @@ impl TestApp {
     /// Returns the ticket of a new set-up link, unless the portal has an administrator.
     pub async fn try_issue_setup_link(&self) -> Option<String> {
         let root = self.portal.organisation.management.for_command("root");
-        let link = self.portal.organisation.setup.issue_link(root.caller().actor()).await.expect("a store")?;
+        let link = self.portal.organisation.setup.issue_link(root.actor()).await.expect("a store")?;
         let ticket = link.url.expose().strip_prefix("https://door.example.org/setup?ticket=");
         Some(ticket.expect("a link to /setup").to_owned())
     }
@@ -123,7 +123,7 @@ async fn every_step_refuses_a_link_that_was_replaced_meanwhile() {
         assert_eq!(setup.verify_passkey(ticket, &answer).await.refusal(), Refusal::LinkExpired);
     }
     assert_eq!(app.visitor().await.create_administrator(prepared).await.refusal(), Refusal::LinkExpired);
-    let no_ceremony = Refusal::BadRegistration(KeyResponseError::NoCeremony);
+    let no_ceremony = Refusal::BadRegistration(PasskeyError::NoCeremony);
     assert_eq!(setup.verify_passkey(&new, &answer).await.refusal(), no_ceremony);
     assert_eq!(app.account_count().await, 0);
 }
@@ -206,7 +206,7 @@ async fn attempts_have_different_user_handles_so_that_none_overwrites_the_passke
 async fn key_that_cannot_sign_in_alone_is_refused_and_the_link_still_works() {
     let app = TestApp::open().await;
     let ticket = app.issue_setup_link().await;
-    let not_a_passkey = Refusal::BadRegistration(KeyResponseError::UserNotVerified);
+    let not_a_passkey = Refusal::BadRegistration(PasskeyError::UserNotVerified);
     let mut without_pin = Authenticator { verifies_user: false, ..Authenticator::new(1) };
     assert_eq!(app.prepare_administrator(&ticket, ADA, &mut without_pin).await.refusal(), not_a_passkey);
 
@@ -218,7 +218,7 @@ async fn key_that_cannot_sign_in_alone_is_refused_and_the_link_still_works() {
     });
     assert_eq!(
         app.portal.organisation.setup.verify_passkey(&ticket, &parse(&not_discoverable)).await.refusal(),
-        Refusal::BadRegistration(KeyResponseError::NotDiscoverable)
+        Refusal::BadRegistration(PasskeyError::NotDiscoverable)
     );
 
     app.visitor().await.set_up(&ticket, ADA, &mut Authenticator::new(3)).await.done();
@@ -258,7 +258,7 @@ async fn factors_of_the_visitor_are_not_adopted() {
     let visitor = app.visitor().await;
     visitor.enrol_totp().await;
     let ada = visitor.set_up(&app.issue_setup_link().await, ADA, &mut Authenticator::new(1)).await.done();
-    assert_eq!(ada.enrolled().await, [email_code::KIND, security_key::KIND]);
+    assert_eq!(ada.enrolled().await, [email_code::KIND, passkey::KIND]);
 }
 
 #[tokio::test]

@@ -103,7 +103,7 @@ async fn throttled_factor_is_diagnosed_and_can_be_unblocked() {
     assert!(matches!(guess(&ada, &phone).await, Refusal::Throttled { .. }));
     assert!(app.take_email().await.subject.expose().contains("Five failed attempts to sign in to your account"));
 
-    app.portal.admin.accounts().unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().unlock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
     assert!(matches!(guess(&ada, &phone).await, Refusal::Wrong { next: NextAttempt::Left(4), .. }));
     assert!(app.take_email().await.subject.expose().contains("Your account was unlocked"));
@@ -126,7 +126,7 @@ async fn locked_factor_is_diagnosed_and_can_be_unblocked() {
     assert_eq!(guess(&ada, &phone).await, Refusal::Blocked);
     assert_eq!(app.diagnose(ADA).await, [Reason::FactorBlocked { factor: "totp".to_owned() }]);
 
-    app.portal.admin.accounts().unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().unlock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
     assert!(matches!(guess(&ada, &phone).await, Refusal::Wrong { .. }));
 }
@@ -147,7 +147,7 @@ async fn email_code_guessing_is_diagnosed_and_can_be_reset() {
 
     assert_eq!(app.diagnose(ADA).await, [Reason::LongerCodes]);
 
-    app.portal.admin.accounts().unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().unlock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
 
     let ada = app.visitor().await;
@@ -260,7 +260,7 @@ async fn changes_to_unknown_account_are_rejected() {
     let portal = &app.portal;
     let eve = address(EVE);
 
-    assert_eq!(portal.admin.accounts().unblock(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.accounts().unlock(&eve).await.refusal(), AdminRefusal::NoAccount);
     assert_eq!(portal.admin.accounts().reset_factors(&eve).await.refusal(), AdminRefusal::NoAccount);
     assert_eq!(portal.admin.accounts().end_all_sessions(&eve).await.refusal(), AdminRefusal::NoAccount);
     assert_eq!(portal.admin.accounts().delete(&eve).await.refusal(), AdminRefusal::NoAccount);

@@ -18,7 +18,7 @@ use postern_identity::Settings;
 use postern_identity::admission::Invitee;
 use postern_identity::schedule::Schedule;
 use postern_sign_in::SignInOutcome;
-use postern_sso::gate::AppPasswordRequest;
+use postern_sso::forward_auth::AppPasswordRequest;
 use postern_testing::{MemoryStore, SeededEntropy};
 
 use crate::harness::accounts::email_account;
@@ -86,7 +86,7 @@ async fn create_app_password(app: &TestApp, context: &SessionContext) {
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
     app.portal
         .organisation
-        .gate
+        .forward_auth
         .create_app_password(&context.require_account().expect("signed in"), &state, access)
         .await
         .expect("an app password");

@@ -14,7 +14,7 @@ use crate::harness::oidc::{Client, deliver_logouts, has_access, register, store_
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, sign_in_admin};
 use crate::sso::app_passwords::{CALENDAR, WIKI, send};
-use crate::sso::gate::{check, gate_cookie};
+use crate::sso::forward_auth::{check, gate_cookie};
 
 const NOTES: Client = Client { id: "notes", level: 1, who: None };
 
@@ -26,7 +26,7 @@ async fn set_disabled(app: &TestApp, directory: &FakeDirectory, id: &str, is_dis
 #[tokio::test]
 async fn leaver_loses_all_access_and_returning_revives_none() {
     let app = TestApp::open().await;
-    let gate = &app.portal.organisation.gate;
+    let gate = &app.portal.organisation.forward_auth;
     register(&app, &[NOTES]).await;
     let (ada, mut key) = with_key(&app).await;
     let password = ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
@@ -97,7 +97,7 @@ async fn api_keys_are_suspended_while_either_mark_is_set() {
     email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     let (key, secret) =
-        mfa_api.create_for_admin(&ADA.parse().expect("an address"), admin.caller().actor()).await.expect("a key");
+        mfa_api.create_for_admin(&ADA.parse().expect("an address"), admin.actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
     let works = async || mfa_api.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();

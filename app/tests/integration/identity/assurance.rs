@@ -1,7 +1,7 @@
 //! Account security policy: security key approval, recovery links, reserved email addresses and passkeys.
 
-use postern_core::factor::{hotp, security_key, totp as app_kind};
-use postern_core::model::{EmailAddress, KeyResponseError, Refusal};
+use postern_core::factor::{hotp, passkey, totp as app_kind};
+use postern_core::model::{EmailAddress, PasskeyError, Refusal};
 use postern_identity::Settings;
 use postern_sign_in::factors::totp::TotpStatus;
 use postern_testing::Authenticator;
@@ -27,14 +27,17 @@ async fn security_key_added_after_totp_sign_in_grants_level_2_until_approved() {
     for eve in [eve, app.visitor().await.sign_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
         let portal = &app.portal;
-        let needs_key = Refusal::StepUp { with: vec![security_key::KIND] };
-        assert_eq!(portal.identity.factor_editor.remove_factor(&eve.context, owner_key_id).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.approve_key(&eve.signed_in(), &approval_code).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.begin_address_change(&eve.signed_in(), BOB).await.refusal(), needs_key);
-        assert_eq!(portal.accounts.delete(&eve.signed_in(), ADA, true).await.refusal(), needs_key);
+        let needs_passkey = Refusal::StepUp { with: vec![passkey::KIND] };
+        assert_eq!(
+            portal.identity.factor_editor.remove_factor(&eve.context, owner_key_id).await.refusal(),
+            needs_passkey
+        );
+        assert_eq!(portal.accounts.approve_passkey(&eve.signed_in(), &approval_code).await.refusal(), needs_passkey);
+        assert_eq!(portal.accounts.begin_address_change(&eve.signed_in(), BOB).await.refusal(), needs_passkey);
+        assert_eq!(portal.accounts.delete(&eve.signed_in(), ADA, true).await.refusal(), needs_passkey);
     }
 
-    app.portal.accounts.approve_key(&ada.signed_in(), &approval_code.to_lowercase()).await.done();
+    app.portal.accounts.approve_passkey(&ada.signed_in(), &approval_code.to_lowercase()).await.done();
     assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 
@@ -102,10 +105,7 @@ async fn passkey_registered_without_user_verification_requires_step_up_before_pa
     let thief = app.visitor().await;
 
     let assertion = thief.passkey_assertion(&mut key, |_| {}).await;
-    assert_eq!(
-        thief.submit_passkey(&assertion).await.refusal(),
-        Refusal::BadAssertion(KeyResponseError::UserNotVerified)
-    );
+    assert_eq!(thief.submit_passkey(&assertion).await.refusal(), Refusal::BadAssertion(PasskeyError::UserNotVerified));
 
     ada.step_up_with(&mut key).await;
     app.visitor().await.sign_in_with_passkey(&mut key).await;

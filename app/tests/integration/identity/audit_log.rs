@@ -488,7 +488,7 @@ async fn last_day_of_a_period_includes_its_last_millisecond() {
 
     app.advance(app.now().until(format!("{day}T23:59:59.999Z").parse().expect("a time")));
     for _ in 0..2 {
-        app.portal.audit.record(app.portal.admin.caller().event(Action::CommandRun)).await.expect("a store");
+        app.portal.audit.record(app.portal.admin.event(Action::CommandRun)).await.expect("a store");
         app.advance(MINUTE / 60_000);
     }
 

@@ -75,7 +75,7 @@ async fn renamed_key_has_its_old_name() {
     let ada = app.visitor().await.sign_in(ADA).await;
     let key = ada.register(&mut Authenticator::new(1)).await;
     for name in ["Blue", "Red"] {
-        app.portal.security_keys.rename(&ada.context, key, name).await.done();
+        app.portal.passkeys.rename(&ada.context, key, name).await.done();
     }
 
     assert_eq!(values(&app, "factor.renamed").await[1], AuditValue::change("name", Some("Blue"), Some("Red")));

@@ -96,7 +96,7 @@ async fn busy_administrator(app: &TestApp) {
     app.portal.organisation.management.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     app.portal
         .mfa_api
-        .create_for_admin(&ADA.parse().expect("an address"), app.portal.admin.caller().actor())
+        .create_for_admin(&ADA.parse().expect("an address"), app.portal.admin.actor())
         .await
         .expect("an API key");
 }

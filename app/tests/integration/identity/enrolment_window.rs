@@ -52,7 +52,7 @@ async fn first_key_after_the_window_waits_for_an_admin() {
     let browser = app.visitor().await.sign_in_with_totp(&phone).await;
     let mut key = Authenticator::new(1);
     let approval_code = browser.approval_code(browser.register(&mut key).await).await;
-    let own_approval = app.portal.accounts.approve_key(&browser.signed_in(), &approval_code).await;
+    let own_approval = app.portal.accounts.approve_passkey(&browser.signed_in(), &approval_code).await;
     assert_eq!(own_approval.refusal(), Refusal::ApprovedKeyNeeded);
 
     admin.accounts().open_enrolment_window(&ADA).await.done();
@@ -61,7 +61,7 @@ async fn first_key_after_the_window_waits_for_an_admin() {
     assert!(app.diagnose(ADA).await.contains(&Reason::ApprovedKeyNeeded));
     assert_eq!(admin.overview().load().await.done().waiting_keys.total, 1);
 
-    admin.accounts().approve_key(&ADA, &approval_code).await.done();
+    admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
     browser.step_up_with(&mut key).await;
     assert!(PAYROLL.authorize(&browser).await.is_some());
     assert_eq!(admin.overview().load().await.done().waiting_keys.total, 0);

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 
 use postern_core::engine::Result;
-use postern_core::factor::{recovery_codes, security_key, totp as app};
+use postern_core::factor::{passkey, recovery_codes, totp as app};
 use postern_core::model::{BrowserName, Email, Language, Refusal, Role, Secret};
 use postern_identity::i18n;
 use postern_identity::i18n::Locale;
@@ -54,12 +54,12 @@ async fn account_creation_notifies_owner() {
 async fn provider_of_passkey_with_chosen_name_is_shown_to_owner_and_admin() {
     let app = TestApp::open().await;
     let ada = with_firefox(email_account(&app).await);
-    let keys = &app.portal.security_keys;
+    let keys = &app.portal.passkeys;
     let options = serde_json::to_value(keys.begin_registration(&ada.context, None).await.done()).expect("JSON");
     let bitwarden = 0xd548_826e_79b4_db40_a3d8_1111_6f7e_8349_u128.to_be_bytes();
 
     let answer = Authenticator::new(1).create(&options, ORIGIN, |draft| draft.aaguid = bitwarden);
-    let answer = security_key::RegistrationResponse::parse(&answer.to_string()).expect("a response");
+    let answer = passkey::RegistrationResponse::parse(&answer.to_string()).expect("a response");
     let register = Box::pin(keys.finish_registration(&ada.context, &answer, Some("Laptop")));
     let email = assert_notifies(&ada, register, &["- Passkey", "Passkey provider (not verified): Bitwarden"]).await;
     assert!(!email.text.expose().contains("Laptop"), "an intruder may have chosen the name");
@@ -389,7 +389,7 @@ async fn cloned_key_at_sign_in_notifies_owner() {
     let assertion = visitor.key_assertion(&mut copy).await;
     let before = app.notifications().await.len();
 
-    let factor = ada.factor(&security_key::KIND).await.expect("a key");
+    let factor = ada.factor(&passkey::KIND).await.expect("a key");
     assert_eq!(visitor.submit_factor(&assertion).await.refusal(), Refusal::Cloned { factor });
 
     let emails = app.notifications().await.split_off(before);

@@ -7,7 +7,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use postern_core::factor::totp::Setting;
-use postern_core::model::{DeviceId, Refusal};
+use postern_core::model::{BrowserId, Refusal};
 use postern_core::port::{Key, Store};
 use postern_identity::accounts::tables;
 
@@ -133,7 +133,7 @@ async fn returning_browser_has_sessions_of_its_own_in_a_network_that_is_over_its
     let ada = app.visitor().await.sign_in("ada@example.org").await;
     let eve = app.visitor().await.sign_in("eve@example.org").await;
     let office = IpAddr::from([192, 0, 2, 7]).into();
-    let may_begin = async |device: DeviceId| app.portal.identity.sessions.begin(office, &[device]).await.is_ok();
+    let may_begin = async |device: BrowserId| app.portal.identity.sessions.begin(office, &[device]).await.is_ok();
 
     for _ in 0..120 + 20 {
         assert!(may_begin(eve.context.browser.devices[0]).await);

@@ -21,7 +21,7 @@ fn render_samples_with(mut samples: Samples) -> Vec<Sample> {
     postern_quorum::samples(&mut samples);
     postern_setup::samples(&mut samples);
     postern_sign_in::samples(&mut samples);
-    postern_sso::gate::samples(&mut samples);
+    postern_sso::forward_auth::samples(&mut samples);
     postern_sso::oidc::samples(&mut samples);
     postern_sso::radius::samples(&mut samples);
     postern_vault::samples(&mut samples);

@@ -11,8 +11,8 @@ use postern_core::factor::totp as app;
 use postern_core::model::Target;
 use postern_core::model::{AppPasswordId, FactorLevel, Network, Refusal, RequestField};
 use postern_identity::Settings;
-use postern_sso::gate::{
-    AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
+use postern_sso::forward_auth::{
+    AppPasswordRefusal, AppPasswordRequest, ForwardAuth, ForwardAuthRefusal, Identity, ProxiedRequest, UseCaseError,
 };
 use serde_json::json;
 
@@ -56,9 +56,9 @@ fn settings() -> GateSettings {
     GateSettings { rules, ..GateSettings::default() }
 }
 
-fn gate(app: &TestApp) -> Gate {
+fn gate(app: &TestApp) -> ForwardAuth {
     app.declare_rules(settings());
-    app.portal.organisation.gate.clone()
+    app.portal.organisation.forward_auth.clone()
 }
 
 pub const CALENDAR: AppPasswordRequest<'_> =
@@ -85,7 +85,7 @@ impl Visitor {
 pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, AppPasswordRefusal> {
     let target = address.parse::<Target>().expect(address);
     let method = Method::get();
-    let request = GateRequest {
+    let request = ProxiedRequest {
         target: &target,
         method: &method,
         host_cookies: &[],
@@ -137,7 +137,7 @@ async fn app_password_meets_level_requirement_but_never_max_age_requirement() {
     let level_1_password = ada.create_password(&["wiki.example.org"]).await;
     let highest_level_request = AppPasswordRequest { has_highest_level: true, ..CALENDAR };
     let level_2_password = ada.try_create_password(highest_level_request, &["wiki.example.org"]).await.done();
-    let unmet = |shortfall| Err(AppPasswordRefusal::Gate(GateRefusal::Session(shortfall)));
+    let unmet = |shortfall| Err(AppPasswordRefusal::ForwardAuth(ForwardAuthRefusal::Session(shortfall)));
 
     assert_eq!(send(&app, WIKI, &level_1_password).await.map(|identity| identity.level), Ok(1));
     assert_eq!(send(&app, "https://wiki.example.org/admin", &level_1_password).await, unmet(Shortfall::Level(2)));
@@ -194,7 +194,7 @@ async fn wildcard_app_password_gains_no_host_when_its_owner_joins_a_group() {
     send(&app, "https://a.apps.example.org/", &earlier).await.expect("a host that it could always open");
     send(&app, PAYROLL, &later).await.expect("a host that it could always open");
     admin.groups().remove_member(&ADA, &finance).await.done();
-    let not_listed = AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Account));
+    let not_listed = AppPasswordRefusal::ForwardAuth(ForwardAuthRefusal::Session(Shortfall::Account));
     assert_eq!(send(&app, PAYROLL, &later).await, Err(not_listed));
 }
 
@@ -376,7 +376,7 @@ async fn level_3_app_password_requires_security_key_step_up_and_fails_after_key_
     assert!(send(&app, "https://root.example.org/", &password).await.is_ok());
 
     ada.step_up_with(&mut key).await;
-    ada.remove(&postern_core::factor::security_key::KIND).await.done();
+    ada.remove(&postern_core::factor::passkey::KIND).await.done();
     assert!(send(&app, "https://root.example.org/", &password).await.is_err());
 }
 
@@ -406,7 +406,7 @@ async fn app_password_has_level_3_only_while_its_application_allows_that() {
         let fields = ApplicationFields { allow_app_passwords: Some(allows), ..ApplicationFields::default() };
         app.portal.organisation.management.applications().change("Git", &fields).await.done();
     };
-    let too_low = Err(AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Level(3))));
+    let too_low = Err(AppPasswordRefusal::ForwardAuth(ForwardAuthRefusal::Session(Shortfall::Level(3))));
 
     let earlier = ada.try_create_password(highest, &["git.example.org"]).await.done();
     allow(true).await;

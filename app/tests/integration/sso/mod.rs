@@ -1,6 +1,6 @@
 //! Signing in to applications: forward auth, OpenID Connect and RADIUS.
 
 pub mod app_passwords;
-pub mod gate;
+pub mod forward_auth;
 mod grants;
 mod radius;

@@ -1,12 +1,12 @@
 //! What the owner and the attacker do to the owner's account.
 
-use postern_core::factor::security_key::RegistrationResponse;
+use postern_core::factor::passkey::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::Permission;
 use postern_identity::sessions::CompletedSignIn;
 use postern_management::NewAdminToken;
 use postern_sign_in::SignInOutcome;
-use postern_sso::gate::AppPasswordRequest;
+use postern_sso::forward_auth::AppPasswordRequest;
 use postern_testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
@@ -220,12 +220,12 @@ impl Model {
             }
             Action::Approve => {
                 let at = self.choose(index, |it| {
-                    matches!(it.device, Device::Key(_)) && !it.is_approved_key && may_approve(it)
+                    matches!(it.device, Device::Key(_)) && !it.is_approved_passkey && may_approve(it)
                 })?;
                 accepted(
                     portal
                         .accounts
-                        .approve_key(&context.require_account().expect("signed in"), &self.approval_code(at).await?)
+                        .approve_passkey(&context.require_account().expect("signed in"), &self.approval_code(at).await?)
                         .await,
                 )?;
                 assert!(!is_g2_violated, "G2: the attacker approved a key");
@@ -289,11 +289,11 @@ impl Model {
         accepted(self.app.portal.identity.factor_editor.remove_factor(context, self.credentials[at].id).await)?;
 
         let is_g2_violated = self.is_kept_from_level_3(actor);
-        let was_approved = self.credentials[at].is_approved_key;
+        let was_approved = self.credentials[at].is_approved_passkey;
         assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
         self.record_removal(at);
         let mut remaining = self.credentials.iter().filter(|it| it.status != Status::Removed);
-        if was_approved && !remaining.clone().any(|it| it.is_approved_key) {
+        if was_approved && !remaining.clone().any(|it| it.is_approved_passkey) {
             self.first_key = None;
         }
         self.is_finished =
@@ -341,10 +341,10 @@ impl Model {
             }
             Action::AddKey => {
                 let mut key = Authenticator::new(u8::try_from(self.credentials.len() + 1).expect("few credentials"));
-                let options = json!(accepted(portal.security_keys.begin_registration(context, None).await)?);
+                let options = json!(accepted(portal.passkeys.begin_registration(context, None).await)?);
                 let answer = RegistrationResponse::parse(&key.create(&options, ORIGIN, |_| {}).to_string())
                     .expect("a valid response");
-                let added = accepted(portal.security_keys.finish_registration(context, &answer, None).await)?;
+                let added = accepted(portal.passkeys.finish_registration(context, &answer, None).await)?;
                 (added.id, Device::Key(key))
             }
             _ => {
@@ -359,12 +359,12 @@ impl Model {
         };
         let is_shown_as_approved =
             self.account().await.factors.iter().any(|it| it.id == id.to_string() && !it.needs_approval);
-        let is_approved_key = action == Action::AddKey && is_shown_as_approved;
+        let is_approved_passkey = action == Action::AddKey && is_shown_as_approved;
         let recovery = self
             .recovery
             .filter(|(session, at, _)| *session == context.session.handle && self.app.now() <= *at + STEP_UP_WINDOW);
         if action == Action::AddKey {
-            self.record_new_key(actor, is_approved_key, recovery.is_some());
+            self.record_new_key(actor, is_approved_passkey, recovery.is_some());
         }
         self.credentials.push(Credential {
             id,
@@ -372,7 +372,7 @@ impl Model {
             user: actor,
             step: recovery.map_or(self.step, |(.., step)| step),
             status: Status::Usable,
-            is_approved_key,
+            is_approved_passkey,
             is_revived: false,
         });
         if matches!(action, Action::AddTotp | Action::AddHotp) {

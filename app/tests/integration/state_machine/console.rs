@@ -47,7 +47,7 @@ impl Model {
         let is_own_key = |user, device: &Device| user == actor && matches!(device, Device::Key(_));
         let at = self.choose(index, |it| it.status == Status::Usable && is_own_key(it.user, &it.device))?;
         let context = self.browsers[actor as usize].context.clone();
-        let options = json!(accepted(self.app.portal.security_keys.begin_authentication(&context).await)?);
+        let options = json!(accepted(self.app.portal.passkeys.begin_authentication(&context).await)?);
         let Device::Key(key) = &mut self.credentials[at].device else { return None };
         let answer = key.get(&options, ORIGIN, |_| {}).to_string();
         let generation = context.generation();

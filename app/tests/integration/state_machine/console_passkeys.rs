@@ -21,19 +21,19 @@ impl Model {
         let is_key = |it: &Credential| matches!(it.device, Device::Key(_));
         let key = self.choose(index, |it| is_key(it) && !self.is_confirmed(it.id))?;
         let signer = self.choose(index, |it| is_key(it) && it.user == actor)?;
-        self.confirm_key(actor, key, signer).await
+        self.confirm_console_passkey(actor, key, signer).await
     }
 
     /// Confirms the credential at the position `key` with the one at `signer`.
-    pub async fn confirm_key(&mut self, actor: Actor, key: usize, signer: usize) -> Option<()> {
+    pub async fn confirm_console_passkey(&mut self, actor: Actor, key: usize, signer: usize) -> Option<()> {
         let browser = &self.browsers[actor as usize];
-        let Credential { id, user, status, is_approved_key, .. } = self.credentials[key];
+        let Credential { id, user, status, is_approved_passkey, .. } = self.credentials[key];
         let Device::Key(device) = &mut self.credentials[signer].device else { return None };
-        accepted(browser.confirm_for_role(id, device).await)?;
+        accepted(browser.make_console_passkey(id, device).await)?;
 
         assert_eq!((actor, user), (Actor::Owner, Actor::Owner), "G7: the attacker had a part in a confirmation");
         assert!(self.is_confirmed(self.credentials[signer].id), "G7: an unconfirmed key confirmed one");
-        assert!(is_approved_key && status == Status::Usable, "G7: a waiting or revoked key was confirmed");
+        assert!(is_approved_passkey && status == Status::Usable, "G7: a waiting or revoked key was confirmed");
 
         self.record_proof(browser.context.session.handle, signer);
         self.owner_confirmations.push((id, self.step));
@@ -60,7 +60,7 @@ impl Model {
 
         let step = self.step;
         for (key, signer) in [(second, first), (third, second)] {
-            self.confirm_key(Actor::Owner, key, signer).await?;
+            self.confirm_console_passkey(Actor::Owner, key, signer).await?;
             self.next_step().await;
         }
         self.report(self.links.iter().position(|link| link.step == step)?).await

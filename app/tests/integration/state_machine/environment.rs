@@ -167,7 +167,7 @@ impl Model {
             }
             Event::AdminApproves => {
                 let at = self.choose(index, |it| it.user == Actor::Owner && matches!(it.device, Device::Key(_)))?;
-                portal.admin.accounts().approve_key(&address, &self.approval_code(at).await?).await.done();
+                portal.admin.accounts().approve_passkey(&address, &self.approval_code(at).await?).await.done();
                 self.record_approval(at);
                 self.console_passkeys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
             }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_admin::AccountView;
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{DeviceHandle, EmailAddress, FactorId, Language, SessionHandle, Timestamp};
 use postern_identity::admission::Invitee;
 use postern_identity::factor_method::FactorAnswer;
@@ -57,7 +57,7 @@ pub struct Credential {
     /// The model step at which the credential was added, reinstated or approved.
     pub step: usize,
     pub status: Status,
-    pub is_approved_key: bool,
+    pub is_approved_passkey: bool,
     /// Whether an admin has lifted its suspension, so that it may need an email code.
     pub is_revived: bool,
 }
@@ -266,11 +266,11 @@ impl Model {
             Device::RecoveryCodes(codes) => recovery(&codes.pop()?),
             Device::Key(key) => {
                 let options = if context.is_signed_in() {
-                    portal.security_keys.begin_authentication(context).await
+                    portal.passkeys.begin_authentication(context).await
                 } else {
-                    portal.security_keys.begin_sign_in_authentication(context).await
+                    portal.passkeys.begin_sign_in_authentication(context).await
                 };
-                FactorAnswer::new(security_key::KIND, key.get(&json!(accepted(options)?), ORIGIN, |_| {}).to_string())
+                FactorAnswer::new(passkey::KIND, key.get(&json!(accepted(options)?), ORIGIN, |_| {}).to_string())
             }
         })
     }
@@ -383,11 +383,11 @@ impl Model {
 
     pub fn record_approval(&mut self, at: usize) {
         let key = &mut self.credentials[at];
-        if !key.is_approved_key || key.status != Status::Usable {
+        if !key.is_approved_passkey || key.status != Status::Usable {
             key.step = self.step;
         }
         key.is_revived |= key.status == Status::Suspended;
-        key.is_approved_key = true;
+        key.is_approved_passkey = true;
         key.status = Status::Usable;
         self.first_key.get_or_insert(key.user);
     }

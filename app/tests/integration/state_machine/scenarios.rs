@@ -20,7 +20,7 @@ impl Model {
             Action::ConfirmForRole => {
                 let signer = self.sign_in_with_console_passkey(index).await?;
                 let spare = self.add_spare_key(index).await?;
-                return self.confirm_key(Owner, spare, signer).await;
+                return self.confirm_console_passkey(Owner, spare, signer).await;
             }
             Action::RestoreAddress => {
                 let first_link = self.links.len();
@@ -62,7 +62,7 @@ impl Model {
 
     /// Adds a key in a session that has verified only codes, and then signs in with an approved key.
     async fn add_waiting_key(&mut self, index: Index) -> Option<()> {
-        let key = self.choose(index, |it| it.user == Owner && it.status == Status::Usable && it.is_approved_key)?;
+        let key = self.choose(index, |it| it.user == Owner && it.status == Status::Usable && it.is_approved_passkey)?;
         self.take_step(Action::AddTotp, index).await?;
         let phone = self.credentials.iter().rposition(|it| matches!(it.device, Device::Totp(_)));
         self.sign_in_with(Owner, &self.address.clone(), false, phone).await?;

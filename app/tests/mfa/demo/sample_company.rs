@@ -8,7 +8,7 @@ use futures::TryStreamExt as _;
 use postern_admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_applications::ApplicationFields;
 use postern_backup::{NotReady, OpenError};
-use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::passkey::AuthenticationResponse;
 use postern_core::model::{Language, TimeZone, Timestamp};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
@@ -222,7 +222,7 @@ async fn sample_employee_can_still_sign_in_and_use_the_demo_passkey_after_a_mont
     assert_eq!(visitor.level().await, 3);
 
     let overtaken = AuthenticationResponse::parse(&overtaken).expect("an assertion");
-    app.portal.security_keys.finish_authentication(&visitor.context, &overtaken).await.done();
+    app.portal.passkeys.finish_authentication(&visitor.context, &overtaken).await.done();
 }
 
 #[tokio::test]

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::factor::security_key::{AuthenticationResponse, Bytes, Requirement};
-use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_core::factor::passkey::{AuthenticationResponse, Bytes, Requirement};
+use postern_core::model::{PasskeyError, Refusal, SubjectId};
 use postern_mfa_api::{LoginKind, Result};
 use postern_testing::{Authenticator, MemoryStore};
 use serde_json::Value;
@@ -19,8 +19,8 @@ impl TestApiKey {
         let challenge: Bytes = serde_json::from_value(options["publicKey"]["challenge"].clone()).expect("a challenge");
         let response = AuthenticationResponse::parse(&response.to_string()).expect("a response");
         let kind = LoginKind::Discoverable { challenge: challenge.0 };
-        let caller = self.caller().await;
-        Ok(caller.finish_login(&relying_party(SHOP), &kind, Requirement::Preferred, &response).await?.user)
+        let authenticated = self.authenticated().await;
+        Ok(authenticated.finish_login(&relying_party(SHOP), &kind, Requirement::Preferred, &response).await?.user)
     }
 
     pub async fn log_in_alone(&self, key: &mut Authenticator) -> Result<SubjectId> {
@@ -43,9 +43,9 @@ async fn passkey_assertion_is_single_use_and_bound_to_its_challenge() {
     let of_victim = shop.request_challenge(passkey_alone(SHOP)).await.done();
     let response = key.get(&own, SHOP, |_| {});
 
-    assert_eq!(shop.submit_alone(&of_victim, &response).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(shop.submit_alone(&of_victim, &response).await.passkey_error(), PasskeyError::NoCeremony);
     assert_eq!(shop.submit_alone(&own, &response).await.done(), id);
-    assert_eq!(shop.submit_alone(&own, &response).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(shop.submit_alone(&own, &response).await.passkey_error(), PasskeyError::NoCeremony);
 }
 
 /// It also rejects a challenge issued to another API key.
@@ -57,7 +57,7 @@ async fn usernameless_sign_in_rejects_a_challenge_issued_for_a_specific_user() {
     for options in [shop.start_login(SHOP, &id).await.done(), other.request_challenge(passkey_alone(SHOP)).await.done()]
     {
         let response = key.get(&options, SHOP, |_| {});
-        assert_eq!(shop.submit_alone(&options, &response).await.key_error(), KeyResponseError::NoCeremony);
+        assert_eq!(shop.submit_alone(&options, &response).await.passkey_error(), PasskeyError::NoCeremony);
     }
 }
 
@@ -68,12 +68,12 @@ async fn usernameless_sign_in_requires_user_verification_and_the_correct_user_ha
     shop.register(SHOP, None, &mut without_pin).await.done();
 
     for (mut key, error) in [
-        (Authenticator { verifies_user: false, ..key.clone() }, KeyResponseError::UserNotVerified),
-        (Authenticator { verifies_user: true, ..without_pin.clone() }, KeyResponseError::RegisteredUnverified),
-        (Authenticator { user_handle: None, ..key.clone() }, KeyResponseError::NoUser),
-        (Authenticator { user_handle: without_pin.user_handle, ..key }, KeyResponseError::UserHandleMismatch),
+        (Authenticator { verifies_user: false, ..key.clone() }, PasskeyError::UserNotVerified),
+        (Authenticator { verifies_user: true, ..without_pin.clone() }, PasskeyError::RegisteredUnverified),
+        (Authenticator { user_handle: None, ..key.clone() }, PasskeyError::NoUser),
+        (Authenticator { user_handle: without_pin.user_handle, ..key }, PasskeyError::UserHandleMismatch),
     ] {
-        assert_eq!(shop.log_in_alone(&mut key).await.key_error(), error);
+        assert_eq!(shop.log_in_alone(&mut key).await.passkey_error(), error);
     }
 }
 
@@ -85,11 +85,11 @@ async fn passkey_signs_in_only_with_the_api_key_and_site_it_was_registered_for()
     let mut bank_key = Authenticator::new(2);
     shop.register(BANK, Some(id), &mut bank_key).await.done();
 
-    assert_eq!(other.log_in_alone(&mut key).await.key_error(), KeyResponseError::UnknownKey);
-    assert_eq!(shop.log_in_alone(&mut bank_key).await.key_error(), KeyResponseError::UnknownKey);
+    assert_eq!(other.log_in_alone(&mut key).await.passkey_error(), PasskeyError::UnknownKey);
+    assert_eq!(shop.log_in_alone(&mut bank_key).await.passkey_error(), PasskeyError::UnknownKey);
 
-    shop.caller().await.remove_user(&id).await.done();
-    assert_eq!(shop.log_in_alone(&mut key).await.key_error(), KeyResponseError::UnknownKey);
+    shop.authenticated().await.remove_user(&id).await.done();
+    assert_eq!(shop.log_in_alone(&mut key).await.passkey_error(), PasskeyError::UnknownKey);
 }
 
 #[tokio::test]
@@ -140,7 +140,7 @@ async fn challenge_with_any_changed_byte_is_rejected() {
         forged["publicKey"]["challenge"] = BASE64URL_NOPAD.encode(&changed).into();
 
         let outcome = shop.submit_alone(&forged, &key.get(&forged, SHOP, |_| {})).await;
-        assert_eq!(outcome.key_error(), KeyResponseError::NoCeremony, "byte {index}");
+        assert_eq!(outcome.passkey_error(), PasskeyError::NoCeremony, "byte {index}");
     }
 }
 
@@ -150,14 +150,14 @@ async fn challenge_ends_after_five_minutes_and_with_a_suspension_of_its_api_key(
     let expired = shop.request_challenge(passkey_alone(SHOP)).await.done();
     shop.app.advance(MINUTE * 5);
     let outcome = shop.submit_alone(&expired, &key.get(&expired, SHOP, |_| {})).await;
-    assert_eq!(outcome.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(outcome.passkey_error(), PasskeyError::NoCeremony);
 
     let suspended = shop.request_challenge(passkey_alone(SHOP)).await.done();
     let api_keys = shop.app.portal.admin.api_keys();
     api_keys.suspend(&handle(&shop)).await.done();
     api_keys.resume(&handle(&shop)).await.done();
     let outcome = shop.submit_alone(&suspended, &key.get(&suspended, SHOP, |_| {})).await;
-    assert_eq!(outcome.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(outcome.passkey_error(), PasskeyError::NoCeremony);
 }
 
 /// The backup does not know that the challenge has been used since.
@@ -175,7 +175,7 @@ async fn assertion_cannot_be_replayed_after_a_restore() {
     shop.app.advance(MINUTE * 7 / 2);
     let restored = TestApiKey { app: shop.app.over(store).await, ..shop };
 
-    assert_eq!(restored.submit_alone(&options, &response).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(restored.submit_alone(&options, &response).await.passkey_error(), PasskeyError::NoCeremony);
     restored.log_in_alone(&mut key).await.done();
 }
 

@@ -1,7 +1,7 @@
 //! Exporting API keys from one portal and importing them into another.
 
-use postern_core::factor::security_key::{Bytes, PortableKey};
-use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_core::factor::passkey::{Bytes, PortablePasskey};
+use postern_core::model::{PasskeyError, Refusal, SubjectId};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{ImportSummary, MfaApiRefusal, PortableApiKey, PortableKeys, PortableUser, Result};
 use postern_testing::{Authenticator, U2fToken};
@@ -46,7 +46,7 @@ impl ExportedApiKey {
             .await
     }
 
-    fn passkey(&self) -> PortableKey {
+    fn passkey(&self) -> PortablePasskey {
         let key = self.users.iter().find_map(|user| match user {
             PortableUser::Webauthn(user) if user.uuid == self.key.0 => user.keys.first(),
             _ => None,
@@ -171,7 +171,7 @@ fn uuid(number: u8) -> SubjectId {
     SubjectId::from([number; 16])
 }
 
-fn passkey_row(user: u8, key: PortableKey) -> PortableUser {
+fn passkey_row(user: u8, key: PortablePasskey) -> PortableUser {
     PortableUser::Webauthn(PortableKeys { uuid: uuid(user), keys: vec![key] })
 }
 
@@ -199,7 +199,8 @@ async fn import_rows(service: &TestApiKey, rows: &[PortableUser]) -> ImportSumma
 async fn import_merges_passkey_rows_with_the_same_uuid_into_one_user() {
     let service = TestApiKey::start().await;
     let exported = ExportedApiKey::new().await;
-    let row = |id, user_handle| passkey_row(1, PortableKey { id: Bytes(vec![id]), user_handle, ..exported.passkey() });
+    let row =
+        |id, user_handle| passkey_row(1, PortablePasskey { id: Bytes(vec![id]), user_handle, ..exported.passkey() });
     let log_in = async |id| service.log_in_alone(&mut Authenticator { id: vec![id], ..exported.key.1.clone() }).await;
     // An unfinished registration does not prevent the import of its user.
     service.start_registration(SHOP, Some(uuid(1))).await.done();
@@ -209,7 +210,7 @@ async fn import_merges_passkey_rows_with_the_same_uuid_into_one_user() {
 
     assert_eq!(summary, ImportSummary { webauthn: 1, ..ImportSummary::default() });
     assert_eq!([log_in(1).await.done(), log_in(2).await.done()], [uuid(1); 2]);
-    assert_eq!(log_in(3).await.key_error(), KeyResponseError::UserHandleMismatch);
+    assert_eq!(log_in(3).await.passkey_error(), PasskeyError::UserHandleMismatch);
 }
 
 #[tokio::test]
@@ -218,14 +219,14 @@ async fn import_reports_each_skipped_row_with_its_reason() {
     const OTHER_SECRET: &str = "KRSXG5CTMVRXEZLU";
     let service = TestApiKey::start().await;
     let exported = ExportedApiKey::new().await;
-    let key = |id| PortableKey { id: Bytes(vec![id]), ..exported.passkey() };
+    let key = |id| PortablePasskey { id: Bytes(vec![id]), ..exported.passkey() };
     let ed25519 =
         serde_json::from_value(json!("pAEBAycgBiFYIBqoP_-hlOwNkuWdCvjfE2ydRRrOc1w6Vn-BatDWosOm")).expect("a key");
 
     // The cases build on each other. In each of them, the last row is left out.
     for (rows, reason) in [
-        (vec![passkey_row(1, PortableKey { public_key: ed25519, ..key(1) })], "must use ES256 or RS256"),
-        (vec![passkey_row(1, PortableKey { rp_id: Some(SHOP.to_owned()), ..key(1) })], "one relying party"),
+        (vec![passkey_row(1, PortablePasskey { public_key: ed25519, ..key(1) })], "must use ES256 or RS256"),
+        (vec![passkey_row(1, PortablePasskey { rp_id: Some(SHOP.to_owned()), ..key(1) })], "one relying party"),
         (vec![passkey_row(1, key(1)), passkey_row(2, key(1))], "another user has it"),
         (vec![passkey_row(2, key(1))], "another user has it"),
         (vec![passkey_row(1, key(2))], "the user exists without it"),
@@ -233,7 +234,7 @@ async fn import_reports_each_skipped_row_with_its_reason() {
         (vec![totp_row(1, "not base32!", 6)], "its key is not base32"),
         (vec![raw_totp_row(json!({ "uuid": uuid(1), "secret": SECRET, "last_step": 1_800_000_000 }))], "in the future"),
         (vec![raw_totp_row(json!({ "uuid": "0".repeat(32), "secret": SECRET }))], "all zeros"),
-        (vec![passkey_row(4, PortableKey { user_handle: Some(Bytes(vec![1; 65])), ..key(4) })], "at most 64 bytes"),
+        (vec![passkey_row(4, PortablePasskey { user_handle: Some(Bytes(vec![1; 65])), ..key(4) })], "at most 64 bytes"),
         (vec![totp_row(1, SECRET, 7)], "unsupported digits"),
         (vec![totp_row(1, SECRET, 6), totp_row(1, OTHER_SECRET, 6)], "an earlier record has this uuid"),
         (vec![totp_row(1, OTHER_SECRET, 6)], "the user exists with another secret"),

@@ -2,7 +2,7 @@
 
 mod admins;
 mod api_keys;
-mod callers;
+mod authentication;
 mod discoverable;
 mod dump;
 mod email_codes;

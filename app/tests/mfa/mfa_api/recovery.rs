@@ -117,7 +117,11 @@ async fn admin_recovers_user_records_after_a_thief_rotates_a_stolen_api_key() {
     assert_eq!(new.usage().await, (2, 1, 0));
 
     let [added] = &review.methods[..] else { panic!("{review:?}") };
-    new.caller().await.remove_credential(&added.uuid, added.key_handle_hash.as_ref().expect("a hash")).await.done();
+    new.authenticated()
+        .await
+        .remove_credential(&added.uuid, added.key_handle_hash.as_ref().expect("a hash"))
+        .await
+        .done();
     assert_users_work(&new, &phones, (id, &mut key)).await;
 }
 

@@ -95,7 +95,7 @@ async fn retrying_an_api_key_rotation_does_not_restore_a_deleted_user() {
 
         let mut deleted = Vec::new();
         for phone in &phones {
-            if new.caller().await.remove_totp(&phone.id).await.is_ok() {
+            if new.authenticated().await.remove_totp(&phone.id).await.is_ok() {
                 deleted.push(phone.id);
             }
         }
@@ -116,7 +116,7 @@ async fn retrying_an_api_key_rotation_does_not_restore_a_deleted_user() {
 #[tokio::test]
 async fn old_api_key_is_rejected_as_soon_as_its_rotation_starts() {
     let (old, new, phones, _) = fixture().await;
-    let caller = old.caller().await;
+    let authenticated = old.authenticated().await;
     old.app.advance(MINUTE);
 
     // Fails the store just after both API keys are marked as rotating.
@@ -125,7 +125,7 @@ async fn old_api_key_is_rejected_as_soon_as_its_rotation_starts() {
     old.app.store.set_down(false);
     assert_eq!(old.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);
 
-    drop(caller);
+    drop(authenticated);
     old.rotate_to(&new).await.done();
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
 }
@@ -133,11 +133,11 @@ async fn old_api_key_is_rejected_as_soon_as_its_rotation_starts() {
 #[tokio::test]
 async fn request_in_flight_with_the_old_api_key_cannot_access_users_after_rotation() {
     let (old, new, phones, _) = fixture().await;
-    let caller = old.caller().await;
+    let authenticated = old.authenticated().await;
     old.rotate_to(&new).await.done();
     old.app.advance(MINUTE);
     let code = phones[0].code(old.app.now()).parse().expect("a code");
-    assert_eq!(caller.verify_totp(&phones[0].id, &code).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(authenticated.verify_totp(&phones[0].id, &code).await.shared_refusal(), Refusal::NotEnrolled);
     new.verify(&phones[0].id, code.digits()).await.done();
 }
 

@@ -186,14 +186,14 @@ impl Model {
 async fn try_verify(pair: &TestApiKey, id: &SubjectId, code: &str) -> Result<()> {
     let mfa_api = &pair.app.portal.mfa_api;
     // Uses a separate IP address, so that failed authentications do not throttle the rotations.
-    let caller = mfa_api.authenticate(network(2), &pair.key, &pair.secret).await;
-    let caller = match caller {
+    let authenticated = mfa_api.authenticate(network(2), &pair.key, &pair.secret).await;
+    let authenticated = match authenticated {
         Err(UseCaseError::Refused(MfaApiRefusal::TooManyRefusals { .. })) => {
             return Err(MfaApiRefusal::InvalidCredentials.into());
         }
-        caller => caller?,
+        authenticated => authenticated?,
     };
-    caller.verify_totp(id, &code.parse().expect("a code")).await
+    authenticated.verify_totp(id, &code.parse().expect("a code")).await
 }
 
 mod slow {

@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
-use postern_core::factor::security_key::{
+use postern_core::factor::passkey::{
     AuthenticationResponse, AuthenticatorSelection, RegistrationResponse, RelyingParty, Requirement,
 };
 use postern_core::factor::totp::Setting;
-use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
+use postern_core::model::{PasskeyError, Refusal, Secret, SubjectId, Timestamp};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{
-    ApiCredentials, Caller, CeremonyParams, CredentialId, Initiator, LoginKind, LoginParams, MfaApiRefusal, Result,
-    Rotation, TotpEnrolment,
+    ApiCredentials, AuthenticatedKey, CeremonyParams, CredentialId, Initiator, LoginKind, LoginParams, MfaApiRefusal,
+    Result, Rotation, TotpEnrolment,
 };
 use postern_testing::Authenticator;
 use serde_json::Value;
@@ -59,16 +59,16 @@ impl TestApiKey {
         ApiCredentials { key: &self.key, secret: &self.secret }
     }
 
-    pub async fn authenticate(&self) -> Result<Caller> {
+    pub async fn authenticate(&self) -> Result<AuthenticatedKey> {
         self.app.portal.mfa_api.authenticate(network(1), &self.key, &self.secret).await
     }
 
-    pub async fn caller(&self) -> Caller {
+    pub async fn authenticated(&self) -> AuthenticatedKey {
         self.authenticate().await.done()
     }
 
     pub async fn start_totp(&self) -> TotpEnrolment {
-        self.caller().await.begin_totp(Setting::default(), None, Some("Byron")).await.done()
+        self.authenticated().await.begin_totp(Setting::default(), None, Some("Byron")).await.done()
     }
 
     /// Creates a user with a confirmed TOTP enrolment.
@@ -80,17 +80,17 @@ impl TestApiKey {
     }
 
     pub async fn verify(&self, id: &SubjectId, code: &str) -> Result<()> {
-        self.caller().await.verify_totp(id, &code.parse().expect("a code")).await
+        self.authenticated().await.verify_totp(id, &code.parse().expect("a code")).await
     }
 
     pub async fn start_registration(&self, origin: &str, id: Option<SubjectId>) -> Result<(SubjectId, Value)> {
-        let enrolment = self.caller().await.begin_registration(&user(origin), id).await?;
+        let enrolment = self.authenticated().await.begin_registration(&user(origin), id).await?;
         Ok((enrolment.0, serde_json::to_value(enrolment.1).expect("JSON")))
     }
 
     pub async fn submit_registration(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
         let response = RegistrationResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
-        self.caller().await.finish_registration(&relying_party(origin), id, &response).await
+        self.authenticated().await.finish_registration(&relying_party(origin), id, &response).await
     }
 
     pub async fn register(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Result<SubjectId> {
@@ -104,15 +104,18 @@ impl TestApiKey {
     }
 
     pub async fn request_challenge(&self, params: LoginParams) -> Result<Value> {
-        let options = self.caller().await.begin_login(&params).await?;
+        let options = self.authenticated().await.begin_login(&params).await?;
         Ok(serde_json::to_value(options).expect("JSON"))
     }
 
     pub async fn submit_login(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
         let response = AuthenticationResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
         let kind = LoginKind::Named { user: *id, challenge: None };
-        let caller = self.caller().await;
-        Ok(caller.finish_login(&relying_party(origin), &kind, Requirement::Preferred, &response).await?.credential)
+        let authenticated = self.authenticated().await;
+        Ok(authenticated
+            .finish_login(&relying_party(origin), &kind, Requirement::Preferred, &response)
+            .await?
+            .credential)
     }
 
     pub async fn log_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Result<CredentialId> {
@@ -219,7 +222,7 @@ fn secs_of(at: Timestamp) -> i64 {
 pub trait SharedRefusal {
     /// Unwraps an `MfaApiRefusal::Shared` error, and panics on anything else.
     fn shared_refusal(self) -> Refusal;
-    fn key_error(self) -> KeyResponseError;
+    fn passkey_error(self) -> PasskeyError;
 }
 
 impl<T> SharedRefusal for Result<T> {
@@ -230,9 +233,9 @@ impl<T> SharedRefusal for Result<T> {
         }
     }
 
-    fn key_error(self) -> KeyResponseError {
+    fn passkey_error(self) -> PasskeyError {
         match self.shared_refusal() {
-            Refusal::BadRegistration(key_error) | Refusal::BadAssertion(key_error) => key_error,
+            Refusal::BadRegistration(passkey_error) | Refusal::BadAssertion(passkey_error) => passkey_error,
             other => panic!("refused for something else: {other:?}"),
         }
     }

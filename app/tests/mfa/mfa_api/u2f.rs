@@ -1,7 +1,7 @@
 //! Legacy U2F through the MFA API, including U2F keys used with WebAuthn.
 
-use postern_core::factor::security_key::u2f::{RawRegisterResponse, RawSignResponse};
-use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_core::factor::passkey::u2f::{RawRegisterResponse, RawSignResponse};
+use postern_core::model::{PasskeyError, Refusal, SubjectId};
 use postern_mfa_api::Result;
 use postern_testing::{Authenticator, U2fToken};
 use serde_json::{Value, json};
@@ -14,13 +14,13 @@ const APP: &str = "https://shop.example/app-id.json";
 impl TestApiKey {
     async fn start_u2f(&self) -> (SubjectId, Value) {
         let app_id = APP.parse().expect("an app id");
-        let (id, ceremony) = self.caller().await.begin_u2f(app_id).await.done();
+        let (id, ceremony) = self.authenticated().await.begin_u2f(app_id).await.done();
         (id, json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
     async fn submit_u2f(&self, id: &SubjectId, response: &Value) -> Result<()> {
         let response = RawRegisterResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
-        self.caller().await.finish_u2f(id, &response).await.map(drop)
+        self.authenticated().await.finish_u2f(id, &response).await.map(drop)
     }
 
     pub async fn u2f_user(&self, token: &mut U2fToken) -> SubjectId {
@@ -30,13 +30,13 @@ impl TestApiKey {
     }
 
     async fn start_sign(&self, id: &SubjectId) -> Result<Value> {
-        let (_, ceremony) = self.caller().await.begin_u2f_sign(id).await?;
+        let (_, ceremony) = self.authenticated().await.begin_u2f_sign(id).await?;
         Ok(json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
     async fn submit_sign(&self, id: &SubjectId, response: &Value) -> Result<()> {
         let response = RawSignResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
-        self.caller().await.finish_u2f_sign(id, &response).await
+        self.authenticated().await.finish_u2f_sign(id, &response).await
     }
 }
 
@@ -48,11 +48,11 @@ async fn u2f_challenges_are_single_use() {
     let response = token.register(&challenge, SHOP, |_| {});
 
     service.submit_u2f(&id, &response).await.done();
-    assert_eq!(service.submit_u2f(&id, &response).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(service.submit_u2f(&id, &response).await.passkey_error(), PasskeyError::NoCeremony);
 
     let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
     service.submit_sign(&id, &signed).await.done();
-    assert_eq!(service.submit_sign(&id, &signed).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(service.submit_sign(&id, &signed).await.passkey_error(), PasskeyError::NoCeremony);
 }
 
 #[tokio::test]
@@ -63,10 +63,10 @@ async fn sign_in_challenge_cannot_be_used_for_another_user_or_for_registration()
     let other = service.u2f_user(&mut U2fToken::new(2)).await;
 
     let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
-    assert_eq!(service.submit_sign(&other, &signed).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(service.submit_sign(&other, &signed).await.passkey_error(), PasskeyError::NoCeremony);
 
     let registered = U2fToken::new(3).register(&service.start_sign(&id).await.done(), SHOP, |_| {});
-    assert_eq!(service.submit_u2f(&id, &registered).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(service.submit_u2f(&id, &registered).await.passkey_error(), PasskeyError::NoCeremony);
 }
 
 #[tokio::test]
@@ -103,7 +103,7 @@ async fn removing_u2f_user_also_removes_their_webauthn_keys() {
     service.register(SHOP, Some(id), &mut key).await.done();
     service.log_in(SHOP, &id, &mut key).await.done();
 
-    service.caller().await.remove_u2f(&id).await.done();
+    service.authenticated().await.remove_u2f(&id).await.done();
 
     assert_eq!(service.start_sign(&id).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
@@ -120,7 +120,7 @@ async fn user_without_a_u2f_key_gets_a_not_enrolled_error() {
 
     for (service, id) in [(&service, &webauthn), (&other, &u2f), (&other, &webauthn)] {
         assert_eq!(service.start_sign(id).await.shared_refusal(), Refusal::NotEnrolled);
-        let removed = service.caller().await.remove_u2f(id).await;
+        let removed = service.authenticated().await.remove_u2f(id).await;
         assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
     }
     service.start_sign(&u2f).await.done();

@@ -1,8 +1,8 @@
 //! WebAuthn through the MFA API, with caller-supplied relying parties.
 
 use futures::future::join;
-use postern_core::factor::security_key::{AuthenticatorSelection, Requirement};
-use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_core::factor::passkey::{AuthenticatorSelection, Requirement};
+use postern_core::model::{PasskeyError, Refusal, SubjectId};
 use postern_mfa_api::{CeremonyParams, LoginParams};
 use postern_testing::Authenticator;
 use serde_json::json;
@@ -25,8 +25,8 @@ async fn passkey_works_only_for_its_own_relying_party() {
     let options = service.start_login(SHOP, &id).await.done();
     assert_eq!(options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
     assert_eq!(
-        service.submit_login(SHOP, &id, &second_key.get(&options, SHOP, |_| {})).await.key_error(),
-        KeyResponseError::UnknownKey
+        service.submit_login(SHOP, &id, &second_key.get(&options, SHOP, |_| {})).await.passkey_error(),
+        PasskeyError::UnknownKey
     );
     assert_eq!(service.usage().await, (0, 1, 1));
 }
@@ -37,9 +37,9 @@ async fn passkey_registration_for_another_relying_party_is_rejected() {
     let mut key = Authenticator::new(1);
     let (id, options) = service.start_registration(SHOP, None).await.done();
     let response = key.create(&options, SHOP, |_| {});
-    assert_eq!(service.submit_registration(BANK, &id, &response).await.key_error(), KeyResponseError::RpIdMismatch);
+    assert_eq!(service.submit_registration(BANK, &id, &response).await.passkey_error(), PasskeyError::RpIdMismatch);
     // The failed attempt consumed the challenge.
-    assert_eq!(service.submit_registration(SHOP, &id, &response).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(service.submit_registration(SHOP, &id, &response).await.passkey_error(), PasskeyError::NoCeremony);
 }
 
 #[tokio::test]
@@ -50,10 +50,10 @@ async fn sign_in_challenge_works_only_once_and_only_for_its_user() {
     let other = service.register(SHOP, None, &mut Authenticator::new(2)).await.done();
     let response = key.get(&service.start_login(SHOP, &id).await.done(), SHOP, |_| {});
 
-    assert_eq!(service.submit_login(SHOP, &other, &response).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(service.submit_login(SHOP, &other, &response).await.passkey_error(), PasskeyError::NoCeremony);
 
     service.submit_login(SHOP, &id, &response).await.done();
-    assert_eq!(service.submit_login(SHOP, &id, &response).await.key_error(), KeyResponseError::NoCeremony);
+    assert_eq!(service.submit_login(SHOP, &id, &response).await.passkey_error(), PasskeyError::NoCeremony);
 }
 
 #[tokio::test]
@@ -79,21 +79,21 @@ async fn removing_the_last_passkey_deletes_the_user() {
     let id = service.register(SHOP, None, &mut first_key).await.done();
     service.register(SHOP, Some(id), &mut second_key).await.done();
     let hash = service.log_in(SHOP, &id, &mut first_key).await.done().hash();
-    let caller = service.caller().await;
+    let authenticated = service.authenticated().await;
 
-    assert_eq!(caller.remove_credential(&id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
-    caller.remove_credential(&id, &hash).await.done();
-    assert_eq!(caller.remove_credential(&id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(authenticated.remove_credential(&id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
+    authenticated.remove_credential(&id, &hash).await.done();
+    assert_eq!(authenticated.remove_credential(&id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
 
     service.register(SHOP, Some(id), &mut first_key).await.done();
-    caller.remove_credential(&id, &hash).await.done();
+    authenticated.remove_credential(&id, &hash).await.done();
     let last = service.log_in(SHOP, &id, &mut second_key).await.done().hash();
-    caller.remove_credential(&id, &last).await.done();
+    authenticated.remove_credential(&id, &last).await.done();
     assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.usage().await.1, 0);
 
     service.register(SHOP, None, &mut second_key).await.done();
-    caller.remove_user(&id).await.done();
+    authenticated.remove_user(&id).await.done();
 }
 
 /// A second security key may be registered between the removal's read and its write.
@@ -110,12 +110,12 @@ async fn removing_a_users_last_passkey_does_not_delete_one_that_is_being_registe
         let hash = service.log_in(SHOP, &id, &mut last).await.done().hash();
         let (_, options) = service.start_registration(SHOP, Some(id)).await.done();
         let response = new.create(&options, SHOP, |_| {});
-        let caller = service.caller().await;
+        let authenticated = service.authenticated().await;
         let removal = async {
             for _ in 0..seed {
                 yield_now().await;
             }
-            caller.remove_credential(&id, &hash).await
+            authenticated.remove_credential(&id, &hash).await
         };
         let (removed, registered) = join(removal, service.submit_registration(SHOP, &id, &response)).await;
         removed.done();
@@ -138,11 +138,14 @@ async fn assert_removal_result_matches_state(is_single_key: bool) {
         service.register(SHOP, Some(id), &mut key).await.done();
         let hash = service.log_in(SHOP, &id, &mut key).await.done().hash();
         let app = &service.app;
-        let caller = service.caller().await;
+        let authenticated = service.authenticated().await;
         let before = app.store.calls();
         app.store.fail_after(calls);
-        let removed =
-            if is_single_key { caller.remove_credential(&id, &hash).await } else { caller.remove_user(&id).await };
+        let removed = if is_single_key {
+            authenticated.remove_credential(&id, &hash).await
+        } else {
+            authenticated.remove_user(&id).await
+        };
         let ran_without_failure = app.store.calls() - before <= calls;
         app.store.set_down(false);
         let key_still_works = service.log_in(SHOP, &id, &mut key).await.is_ok();
@@ -173,7 +176,7 @@ async fn user_of_other_api_key_is_not_found() {
         // User IDs are scoped to the API key, so this creates a separate user.
         other.start_registration(SHOP, Some(id)).await.done();
         assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
-        other.caller().await.remove_user(&id).await.done();
+        other.authenticated().await.remove_user(&id).await.done();
     }
 
     service.log_in(SHOP, &id, &mut key).await.done();
@@ -189,7 +192,7 @@ async fn user_who_never_finishes_registering_a_passkey_expires_after_a_day() {
     service.start_registration(SHOP, Some(id)).await.done();
 
     service.app.advance(MINUTE * 60 * 24);
-    let removed = service.caller().await.remove_keys(&id).await;
+    let removed = service.authenticated().await.remove_keys(&id).await;
 
     assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
 }
@@ -218,7 +221,7 @@ async fn webauthn_registration_options_include_the_callers_resident_key_preferen
             ..user(SHOP)
         };
 
-        let enrolment = service.caller().await.begin_registration(&user, None).await.done();
+        let enrolment = service.authenticated().await.begin_registration(&user, None).await.done();
 
         let options = serde_json::to_value(enrolment.1).expect("JSON");
         assert_eq!(options["publicKey"]["authenticatorSelection"]["residentKey"], expected);
@@ -231,15 +234,15 @@ async fn registration_rejects_a_passkey_that_does_not_meet_the_callers_requireme
     let service = TestApiKey::start().await;
     let params = CeremonyParams { selection: AuthenticatorSelection::PASSKEY, ..user(SHOP) };
     let register = async |verifies_user, is_discoverable: bool| {
-        let (id, options) = service.caller().await.begin_registration(&params, None).await.done();
+        let (id, options) = service.authenticated().await.begin_registration(&params, None).await.done();
         let mut response =
             Authenticator { verifies_user, ..Authenticator::new(1) }.create(&json!(options), SHOP, |_| {});
         response["clientExtensionResults"] = json!({ "credProps": { "rk": is_discoverable } });
         service.submit_registration(SHOP, &id, &response).await
     };
 
-    assert_eq!(register(false, true).await.key_error(), KeyResponseError::UserNotVerified);
-    assert_eq!(register(true, false).await.key_error(), KeyResponseError::NotDiscoverable);
+    assert_eq!(register(false, true).await.passkey_error(), PasskeyError::UserNotVerified);
+    assert_eq!(register(true, false).await.passkey_error(), PasskeyError::NotDiscoverable);
     register(true, true).await.done();
 }
 
@@ -255,7 +258,7 @@ async fn sign_in_needs_user_verification_only_if_the_challenge_requires_it() {
         service.submit_login(SHOP, &id, &key.get(&options, SHOP, |_| {})).await
     };
 
-    assert_eq!(log_in(Requirement::Required, false).await.key_error(), KeyResponseError::UserNotVerified);
+    assert_eq!(log_in(Requirement::Required, false).await.passkey_error(), PasskeyError::UserNotVerified);
     log_in(Requirement::Required, true).await.done();
     log_in(Requirement::Preferred, false).await.done();
     log_in(Requirement::Discouraged, false).await.done();
@@ -269,7 +272,7 @@ async fn forged_passkey_signatures_do_not_lock_out_the_real_user() {
     let mut forger = Authenticator { secret: [2; 32], ..key.clone() };
 
     for _ in 0..6 {
-        assert_eq!(service.log_in(SHOP, &id, &mut forger).await.key_error(), KeyResponseError::Signature);
+        assert_eq!(service.log_in(SHOP, &id, &mut forger).await.passkey_error(), PasskeyError::Signature);
     }
 
     service.log_in(SHOP, &id, &mut key).await.done();

@@ -2,7 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use postern_core::model::{DeviceId, Language, Refusal, SendLimit};
+use postern_core::model::{BrowserId, Language, Refusal, SendLimit};
 use postern_core::rules::{AllowListEntry, SignUp};
 use postern_identity::Settings;
 
@@ -95,7 +95,7 @@ async fn strangers_browser_cannot_bypass_the_limit_on_emails_per_recipient() {
     assert!(matches!(result.refusal(), Refusal::TooManySends { .. }));
 
     let mut attacker = app.visitor().await;
-    attacker.context.browser.devices = vec![DeviceId::from([7; 16])];
+    attacker.context.browser.devices = vec![BrowserId::from([7; 16])];
     assert!(matches!(attacker.request_sign_in(ADA).await.refusal(), Refusal::TooManySends { .. }));
 }
 

@@ -23,7 +23,7 @@ async fn step_up_page_says_when_a_passkey_is_not_approved_for_the_admin_console(
     assert!(!pages.get(&ada, jar, "/step-up").await.contains("is not a console passkey"));
 
     for (mut key, is_confirmed) in [(spare, false), (key, true)] {
-        let options = json!(app.portal.security_keys.begin_authentication(&ada.context).await.done());
+        let options = json!(app.portal.passkeys.begin_authentication(&ada.context).await.done());
         let answer = key.get(&options, ORIGIN, |_| {}).to_string();
         let fields = pages.get(&ada, jar, "/step-up").await.form("/forms/step-up/security-key").expect("a form");
         let (name, nonce) = fields.iter().find(|(name, _)| name == "step-up").expect("the waiting form");

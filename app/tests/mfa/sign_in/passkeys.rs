@@ -4,16 +4,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::factor::security_key::KIND;
-use postern_core::model::{KeyResponseError, Refusal};
+use postern_core::factor::passkey::KIND;
+use postern_core::model::{PasskeyError, Refusal};
 use postern_testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
 
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, with_key, with_totp};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, Options, ResultExt, TestApp};
 
-fn bad_assertion(key_error: KeyResponseError) -> Refusal {
-    Refusal::BadAssertion(key_error)
+fn bad_assertion(passkey_error: PasskeyError) -> Refusal {
+    Refusal::BadAssertion(passkey_error)
 }
 
 /// For ten minutes, the user can also change the account without step-up.
@@ -43,21 +43,21 @@ async fn passkey_sign_in_requires_the_user_verified_flag_and_the_correct_user_ha
     let eve = app.visitor().await;
 
     let assertion = eve.passkey_assertion(&mut key, |draft| draft.flags &= !VERIFIED).await;
-    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::UserNotVerified));
+    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(PasskeyError::UserNotVerified));
 
-    for (handle, key_error) in [
-        (None, KeyResponseError::NoUser),
-        (Some(""), KeyResponseError::NoUser),
-        (Some("AAAA"), KeyResponseError::UserHandleMismatch),
+    for (handle, passkey_error) in [
+        (None, PasskeyError::NoUser),
+        (Some(""), PasskeyError::NoUser),
+        (Some("AAAA"), PasskeyError::UserHandleMismatch),
     ] {
         let set_user_handle = |draft: &mut AssertionDraft| draft.envelope["response"]["userHandle"] = handle.into();
         let assertion = eve.passkey_assertion(&mut key, set_user_handle).await;
-        assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(key_error), "{handle:?}");
+        assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(passkey_error), "{handle:?}");
     }
 
     let mut unknown = Authenticator { user_handle: Some("AAAA".to_owned()), ..Authenticator::new(2) };
     let assertion = eve.passkey_assertion(&mut unknown, |_| {}).await;
-    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::UnknownKey));
+    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(PasskeyError::UnknownKey));
     assert!(!eve.context.is_signed_in());
 }
 
@@ -69,10 +69,10 @@ async fn passkey_assertion_cannot_be_replayed_or_used_in_another_session() {
     let eve = app.visitor().await;
     let assertion = ada.passkey_assertion(&mut key, |_| {}).await;
 
-    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::NoCeremony));
+    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(PasskeyError::NoCeremony));
 
     ada.submit_passkey(&assertion).await.done();
-    assert_eq!(ada.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::NoCeremony));
+    assert_eq!(ada.submit_passkey(&assertion).await.refusal(), bad_assertion(PasskeyError::NoCeremony));
 }
 
 /// Attempts a sign-in with the passkey and returns the refusal.
@@ -92,7 +92,7 @@ async fn removed_passkey_cannot_sign_in_until_it_is_registered_again() {
     ada.remove(&KIND).await.done();
     let details = ada.passkeys().await;
     assert_eq!((details.removed, details.name), (vec![BASE64URL_NOPAD.encode(&key.id)], ADA.to_owned()));
-    assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::RemovedKey));
+    assert_eq!(rejection(&app, &mut key).await, bad_assertion(PasskeyError::RemovedKey));
 
     ada.register(&mut key).await;
     assert!(ada.passkeys().await.removed.is_empty());
@@ -115,10 +115,10 @@ async fn sign_in_tells_the_user_that_their_passkey_was_removed() {
             app.portal.admin.accounts().reset_factors(&ADA).await.done();
         }
 
-        assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::RemovedKey));
+        assert_eq!(rejection(&app, &mut key).await, bad_assertion(PasskeyError::RemovedKey));
 
         app.advance(Duration::from_hours(91 * 24));
-        assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::UnknownKey));
+        assert_eq!(rejection(&app, &mut key).await, bad_assertion(PasskeyError::UnknownKey));
     }
 }
 
@@ -137,8 +137,8 @@ async fn account_remembers_only_its_last_20_removed_passkeys() {
 
     assert_eq!(ada.passkeys().await.removed.len(), 20);
     assert_eq!(app.store.keys(app.now()).iter().filter(|key| key.name() == "account-of-credential").count(), 20);
-    assert_eq!(rejection(&app, &mut keys[0]).await, bad_assertion(KeyResponseError::UnknownKey));
-    assert_eq!(rejection(&app, &mut keys[1]).await, bad_assertion(KeyResponseError::RemovedKey));
+    assert_eq!(rejection(&app, &mut keys[0]).await, bad_assertion(PasskeyError::UnknownKey));
+    assert_eq!(rejection(&app, &mut keys[1]).await, bad_assertion(PasskeyError::RemovedKey));
 }
 
 /// The error must not say that the passkey was removed.
@@ -149,12 +149,12 @@ async fn passkey_registered_after_a_backup_is_unknown_once_that_backup_is_restor
     let backup = back_up(&app.portal, app.now()).await;
     let mut new_key = Authenticator::new(9);
     ada.register(&mut new_key).await;
-    assert_eq!(rejection(&TestApp::open().await, &mut new_key).await, bad_assertion(KeyResponseError::UnknownKey));
+    assert_eq!(rejection(&TestApp::open().await, &mut new_key).await, bad_assertion(PasskeyError::UnknownKey));
 
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, &backup, app.now()).await.expect("a restore");
     let restored = TestApp::start(Options { store, seed: 3, ..Options::default() }).await;
-    assert_eq!(rejection(&restored, &mut new_key).await, bad_assertion(KeyResponseError::UnknownKey));
+    assert_eq!(rejection(&restored, &mut new_key).await, bad_assertion(PasskeyError::UnknownKey));
     let ada = restored.visitor().await.sign_in_with_passkey(&mut old_key).await;
     assert!(ada.passkeys().await.removed.is_empty());
 }
@@ -164,5 +164,5 @@ async fn passkey_registered_by_an_anonymous_visitor_cannot_be_used_to_sign_in() 
     let app = TestApp::open().await;
     let mut key = Authenticator::new(3);
     app.visitor().await.register(&mut key).await;
-    assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::UnknownKey));
+    assert_eq!(rejection(&app, &mut key).await, bad_assertion(PasskeyError::UnknownKey));
 }

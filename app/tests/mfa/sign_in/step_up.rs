@@ -2,7 +2,7 @@
 
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::factor::totp::{KIND as TOTP, Setting};
-use postern_core::factor::{hotp, security_key};
+use postern_core::factor::{hotp, passkey};
 use postern_core::model::{FactorKind, Refusal};
 use postern_sign_in::factors::totp::TotpStatus;
 use postern_testing::Authenticator;
@@ -32,7 +32,7 @@ async fn assert_needs_step_up(ada: &Visitor) {
         assert_eq!(portal.totp.begin_enrolment(context, Setting::default(), None).await.refusal(), step_up);
     }
     assert_eq!(portal.hotp.begin_enrolment(context, hotp::Setting::default(), None).await.refusal(), step_up);
-    assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), step_up);
+    assert_eq!(portal.passkeys.begin_registration(context, None).await.refusal(), step_up);
     for kind in ada.enrolled().await.into_iter().filter(|kind| *kind != EMAIL) {
         let id = ada.factor(&kind).await.expect("a factor");
         assert_eq!(portal.identity.factor_editor.rename_factor(context, id, "Mine").await.refusal(), step_up);
@@ -139,7 +139,7 @@ async fn security_key_satisfies_step_up() {
     app.advance(STEP_UP_WINDOW + MILLISECOND);
     assert_needs_step_up(&ada).await;
     ada.step_up_with(&mut key).await;
-    ada.remove(&security_key::KIND).await.done();
+    ada.remove(&passkey::KIND).await.done();
 }
 
 #[tokio::test]
@@ -147,13 +147,13 @@ async fn user_must_have_authenticated_recently_to_finish_registering_a_passkey()
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     app.advance(STEP_UP_WINDOW);
-    let options = app.portal.security_keys.begin_registration(&ada.context, None).await.done();
+    let options = app.portal.passkeys.begin_registration(&ada.context, None).await.done();
     let options = serde_json::to_value(options).expect("JSON");
     let response = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
-    let response = security_key::RegistrationResponse::parse(&response).expect("a valid response");
+    let response = passkey::RegistrationResponse::parse(&response).expect("a valid response");
 
     app.advance(MILLISECOND);
-    let late = app.portal.security_keys.finish_registration(&ada.context, &response, None).await;
+    let late = app.portal.passkeys.finish_registration(&ada.context, &response, None).await;
 
     assert_eq!(late.refusal(), step_up_refusal(&[EMAIL]));
     assert_eq!(ada.enrolled().await, [EMAIL]);

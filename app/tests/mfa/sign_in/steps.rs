@@ -63,7 +63,7 @@ async fn strongest_factor_is_offered_first_and_recovery_codes_last() {
     let pending = app.portal.sign_in.pending(&visitor.context).await.done().expect("a pending sign-in");
 
     let kinds: Vec<_> = pending.choices.into_iter().map(|choice| choice.kind).collect();
-    assert_eq!(kinds, [factor::security_key::KIND, factor::totp::KIND, factor::recovery_codes::KIND]);
+    assert_eq!(kinds, [factor::passkey::KIND, factor::totp::KIND, factor::recovery_codes::KIND]);
     assert_eq!(pending.expires_at, app.now() + STEP_UP_WINDOW);
 }
 
@@ -215,7 +215,7 @@ async fn unfinished_sign_in_fails_after_the_accounts_email_address_changes() {
     ada.change_address(BOB).await;
 
     assert_eq!(eve.submit_factor(&assertion).await.refusal(), Refusal::NoSignIn);
-    assert_eq!(app.portal.security_keys.begin_sign_in_authentication(&eve.context).await.refusal(), Refusal::NoSignIn);
+    assert_eq!(app.portal.passkeys.begin_sign_in_authentication(&eve.context).await.refusal(), Refusal::NoSignIn);
     assert!(app.portal.sign_in.pending(&eve.context).await.done().is_none());
     assert_eq!(ada.sessions().await, 1);
 }
@@ -244,7 +244,7 @@ async fn sign_in_makes_the_same_number_of_store_calls_whether_or_not_the_account
 
     let mut costs = Vec::new();
     for address in [ADA, "nobody@example.org"] {
-        for devices in [vec![], vec![postern_core::model::DeviceId::from([7; 16])]] {
+        for devices in [vec![], vec![postern_core::model::BrowserId::from([7; 16])]] {
             let mut visitor = app.visitor().await;
             visitor.context.browser.devices.clone_from(&devices);
             let before = app.store.calls();

@@ -15,12 +15,12 @@ fn backed_up_store() -> (FakeStore, Backup, TempDir) {
     (store, backup, dir)
 }
 
-fn catalog(store: &FakeStore) -> Catalog {
-    Catalog::read(&store.dir, &sealer()).expect("a directory")
+fn catalog(store: &FakeStore) -> BackupCatalog {
+    BackupCatalog::read(&store.dir, &sealer()).expect("a directory")
 }
 
 /// Returns the commits that each history replays over its oldest backup.
-fn commits(catalog: &Catalog, branches: &[Branch]) -> Vec<String> {
+fn commits(catalog: &BackupCatalog, branches: &[Branch]) -> Vec<String> {
     let replay = |branch: &Branch| {
         let values = Scratch::new(InMemoryBackend::new()).expect("a database").values();
         let backup = &branch.backups.last().expect("a backup").header;

@@ -36,7 +36,7 @@ fn define(action: AccountAction) -> Option<Command> {
     let command = |about: &'static str, lines: &[&str]| base.about(about).after_help(examples(lines));
 
     Some(match action {
-        AccountAction::Unblock => command(
+        AccountAction::Unlock => command(
             "Clears failed attempts, and unlocks methods and RADIUS applications",
             &["accounts unblock ada@example.org"],
         ),

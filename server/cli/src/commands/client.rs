@@ -18,7 +18,7 @@ use tokio::sync::mpsc;
 use tokio::time::timeout;
 
 use super::execute::execute;
-use super::protocol::{Caller, Request};
+use super::protocol::{Request, SudoUser};
 use super::socket::{check_server, peer, socket_path};
 use crate::launch;
 use crate::portal::Portal;
@@ -128,7 +128,7 @@ impl Connection {
 
     pub async fn send(mut self, request: &Request, on_reply: impl FnMut(Reply) -> Result<()>) -> Result<Output> {
         if let Some(sudo_user) = process::sudo_user() {
-            self.0.write_all(json_line(&Caller { sudo_user }).as_bytes()).await?;
+            self.0.write_all(json_line(&SudoUser { sudo_user }).as_bytes()).await?;
         }
         // Zeroise the buffer afterwards, because import requests contain secrets.
         self.0.write_all(Secret::new(json_line(request)).expose().as_bytes()).await?;

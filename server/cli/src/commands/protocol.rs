@@ -296,6 +296,6 @@ impl Request {
 /// The line that precedes the request of a command that was run with `sudo`.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Caller {
+pub struct SudoUser {
     pub sudo_user: String,
 }

@@ -7,8 +7,8 @@ use anyhow::{Context as _, Result, ensure};
 use ctr::Ctr128BE;
 use ctr::cipher::{KeyIvInit as _, StreamCipher as _};
 use data_encoding::{BASE64, BASE64URL_NOPAD};
-use postern_core::factor::security_key::u2f::AppIdError;
-use postern_core::factor::security_key::{Bytes, PortableKey, RelyingParty};
+use postern_core::factor::passkey::u2f::AppIdError;
+use postern_core::factor::passkey::{Bytes, PortablePasskey, RelyingParty};
 use postern_core::model::{ApiKey, ApiKeyOptions, Secret, SubjectId};
 use postern_mfa_api::{PortableApiKey, PortableKeys, PortableTotp, PortableUser};
 use serde::Deserialize;
@@ -112,7 +112,7 @@ impl ServerlessMfa<'_> {
 
     /// Returns the user's U2F key, if any. The key handle and public key (an uncompressed point) decrypt to unpadded
     /// base64url.
-    fn u2f_key(&self, item: &Value, id: &str) -> Result<Option<PortableKey>, String> {
+    fn u2f_key(&self, item: &Value, id: &str) -> Result<Option<PortablePasskey>, String> {
         let encrypted = ["encryptedKeyHandle", "encryptedPublicKey", "encryptedAppId"].map(|name| text(item, name));
         let [Some(handle), Some(public_key), Some(app_id)] = encrypted else { return Ok(None) };
 
@@ -120,7 +120,7 @@ impl ServerlessMfa<'_> {
         let bytes =
             |text: Secret<String>| BASE64URL_NOPAD.decode(text.expose().as_bytes()).map_err(|_| DECRYPTION_FAILED);
 
-        Ok(Some(PortableKey {
+        Ok(Some(PortablePasskey {
             id: Bytes(decrypt(handle).and_then(bytes)?),
             public_key: Bytes(decrypt(public_key).and_then(bytes)?),
             rp_id: None,
@@ -229,14 +229,14 @@ struct ClientData {
 
 impl Credential {
     /// Converts the credential to the import format. `id` becomes the WebAuthn user handle.
-    fn into_portable(self, rp_id: &str, id: &str) -> Result<PortableKey, String> {
+    fn into_portable(self, rp_id: &str, id: &str) -> Result<PortablePasskey, String> {
         let bytes = |text: &str| BASE64.decode(text.as_bytes()).map(Bytes).map_err(|_| "it is not base64".to_owned());
         if let Some(origin) = self.origin()
             && RelyingParty::new("", rp_id, &origin).ok().is_none_or(|rp| rp.has_related_origin())
         {
             return Err(format!("it was registered at {origin}, which does not belong to {rp_id}"));
         }
-        Ok(PortableKey {
+        Ok(PortablePasskey {
             id: bytes(&self.id)?,
             public_key: bytes(&self.public_key)?,
             rp_id: Some(rp_id.to_owned()),

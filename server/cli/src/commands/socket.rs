@@ -28,7 +28,7 @@ use tokio::time::timeout;
 use tokio_util::sync::WaitForCancellationFutureOwned;
 
 use super::execute::execute;
-use super::protocol::Caller;
+use super::protocol::SudoUser;
 use crate::portal::CommandServices;
 use crate::reply::{Failure, Reply};
 use crate::text::json_line;
@@ -179,12 +179,12 @@ async fn handle_connection(stream: UnixStream, services: Arc<CommandServices>, s
 
     let mut stream = BufReader::new(stream);
     let Some(mut line) = read_line(&mut stream).await else { return };
-    let caller = serde_json::from_str::<Caller>(line.expose()).ok();
-    if caller.is_some() {
+    let sudo_user = serde_json::from_str::<SudoUser>(line.expose()).ok();
+    if sudo_user.is_some() {
         let Some(request) = read_line(&mut stream).await else { return };
         line = request;
     }
-    let user = process::actor_name(user, caller.as_ref().map(|caller| caller.sudo_user.as_str()));
+    let user = process::actor_name(user, sudo_user.as_ref().map(|sudo_user| sudo_user.sudo_user.as_str()));
 
     let (sender, mut replies) = mpsc::channel(1);
     let run_request = async move {

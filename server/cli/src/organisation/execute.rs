@@ -59,7 +59,7 @@ pub async fn execute(
 }
 
 async fn setup_link(services: &OrganisationServices, admin: &Management) -> Result<Output, CommandError> {
-    match services.setup.issue_link(admin.caller().actor()).await? {
+    match services.setup.issue_link(admin.actor()).await? {
         Some(link) => Ok(Output::new(&link, setup_link_text)),
         None => Err(CommandError::Refused { code: "has-administrator", message: HAS_ADMINISTRATOR.to_owned() }),
     }

@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use itertools::Itertools as _;
 use postern_backup::{BackupSealer, History, INTERMEDIATE_RELEASE, Restorer, Scratch, Snapshot, pending_migrations};
 use postern_backup_files::{
-    Backup, Branch, Catalog, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, is_same_lineage,
+    Backup, BackupCatalog, Branch, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, is_same_lineage,
     parent_dir,
 };
 use postern_core::model::Timestamp;
@@ -52,7 +52,7 @@ impl Source {
     ) -> Result<Self> {
         let sealer = restorer.backup_sealer();
         let dir = if path.is_dir() { path } else { parent_dir(path) };
-        let catalog = Catalog::read(dir, &sealer).with_context(|| format!("{} cannot be read", dir.display()))?;
+        let catalog = BackupCatalog::read(dir, &sealer).with_context(|| format!("{} cannot be read", dir.display()))?;
         let mut branches = find_branches(&catalog, path, is_partial)?;
         let loader = Loader { catalog, scratch, now };
 
@@ -221,7 +221,7 @@ impl Source {
 
 /// Reads backups and their journal into the scratch database.
 struct Loader {
-    catalog: Catalog,
+    catalog: BackupCatalog,
     scratch: Scratch,
     now: Timestamp,
 }
@@ -260,7 +260,7 @@ impl Loader {
 }
 
 /// Returns the histories that `path` may mean. There is at least one, and each has a backup.
-fn find_branches(catalog: &Catalog, path: &Path, is_partial: bool) -> Result<Vec<Branch>> {
+fn find_branches(catalog: &BackupCatalog, path: &Path, is_partial: bool) -> Result<Vec<Branch>> {
     if !path.is_dir() && !is_journal(path) {
         let backup = Backup::open(path).with_context(|| format!("{} cannot be restored", path.display()))?;
         return Ok(catalog.branches_from(backup));

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use postern_identity::settings::parse::seconds;
 use postern_applications::{Application, ApplicationFields, Source};
 use postern_core::model::Secret;
+use postern_identity::settings::parse::seconds;
 use postern_identity::settings::{ConfigErrors, ParseResult, expected};
 use toml::de::{DeTable, DeValue};
 

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use postern_identity::settings::parse::duration_with_unit;
 use postern_applications::rules::{
     Access, HostPattern, InvalidPrefix, Member, Method, OpenedPath, PathPrefix, Requirement, Rule, Rules,
 };
 use postern_applications::{GateSettings, InvalidField, RemoteUser, SentGroups};
 use postern_identity::settings;
+use postern_identity::settings::parse::duration_with_unit;
 use postern_identity::settings::{Field, ParseResult, Reader, expected, list, max_session_lifetime, optional, setting};
 use toml::de::{DeTable, DeValue};
 
@@ -19,7 +19,8 @@ use crate::parse;
 
 settings! {
     struct GateSection {
-        /// TOML file with access rules for forward auth, besides the stored applications. The gate denies all other hosts.
+        /// TOML file with access rules for forward auth, besides the stored applications. Forward auth denies all other
+        /// hosts.
         file: Option<TomlFile> = optional("gate.rules_file", |path| TomlFile::read(&parse::file(path)?)),
         /// Domains whose hosts share one gate cookie below level 3. Each of them can then open the others as its visitors.
         cookie_domains: Vec<String> = list("gate.cookie_domains", parse::host_name),

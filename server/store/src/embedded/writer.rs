@@ -110,7 +110,7 @@ impl Writer {
 
 /// Commits a batch atomically. If any operation fails, the entire batch is rolled back.
 fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Request>) -> tables::Result<()> {
-    let (operations, callers): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
+    let (operations, extractors): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
     let committed = file.write(|tables| {
         operations.into_iter().try_for_each(|operation| operation(tables))?;
         let changes = std::mem::take(&mut tables.changes);
@@ -123,7 +123,7 @@ fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Reques
         }
     });
 
-    for caller in callers {
+    for caller in extractors {
         // The caller may have stopped waiting.
         let _ = caller.send(outcome.as_ref().copied().map_err(StoreError::from));
     }

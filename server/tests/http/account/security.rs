@@ -12,7 +12,7 @@ use testkit::browser::{Browser, TestResponse};
 use crate::sign_in::step_up::{STALE_SECS, add_key};
 
 const LOST: &str = "/account/lost";
-const APPROVAL_CODE: &str = "/forms/account/fingerprint";
+const APPROVAL_CODE: &str = "/forms/account/approval-code";
 const REMOVE_LINKS: &str = "main a[href^='/account/remove']";
 
 async fn signed_in_with(browser: &mut Browser) -> String {
@@ -68,16 +68,16 @@ async fn approval_code_appears_after_the_key_was_used_on_the_security_page() {
     let mut owner = Owner::sign_up(&app, ADA).await;
     let mut key = Authenticator::new(1);
     add_key(&mut owner.browser, &mut key).await;
-    let approval_codes = owner.browser.open(SECURITY).await.texts(".fingerprint");
+    let approval_codes = owner.browser.open(SECURITY).await.texts(".approval-code");
     assert_eq!(approval_codes.len(), 1);
 
     let mut other = owner.sign_in_again(&app, ADA).await;
     let page = other.open(SECURITY).await;
-    assert!(page.texts(".fingerprint").is_empty());
+    assert!(page.texts(".approval-code").is_empty());
     let options = other.post_form("/forms/account/key-options", &[]).await.expect(200);
     let answer = key.get(&options, &other.origin, |_| {}).to_string();
     let page = other.submit(&page, APPROVAL_CODE, &[("answer", &answer)]).await;
-    assert_eq!(page.texts("details[open] .fingerprint"), approval_codes);
+    assert_eq!(page.texts("details[open] .approval-code"), approval_codes);
 }
 
 #[tokio::test]
@@ -109,7 +109,7 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_approva
     let page = browser.open(LOST).await;
     let factors = app.services().admin.inspection().account(&ADA).await.expect("an account").factors;
     let approval_codes: Vec<_> = factors.into_iter().filter_map(|factor| factor.approval_code).collect();
-    assert_eq!(page.texts(".fingerprint"), approval_codes[1..]);
+    assert_eq!(page.texts(".approval-code"), approval_codes[1..]);
     assert!(page.texts("#remove").concat().contains("Removing it yourself needs another passkey"), "{}", page.text());
     assert!(page.attributes(REMOVE_LINKS, "href").iter().all(|href| !href.contains(&lost_key)));
 }

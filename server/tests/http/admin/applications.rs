@@ -9,7 +9,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
 
 use crate::admin::roles::{call, create_token, sign_in_admin};
-use crate::sso::gate::{app_passwords, flow};
+use crate::sso::forward_auth::{app_passwords, flow};
 
 /// A portal with a rules file, and an administrator's token.
 struct Api {

@@ -318,7 +318,7 @@ async fn each_use_of_a_role_is_granted_by_its_own_assertion_and_emailed_to_admin
 
     let changes = [
         ("role", Some(("role", "auditor"))),
-        ("approve-key", Some(("fingerprint", approval_code.as_str()))),
+        ("approve-key", Some(("approval_code", approval_code.as_str()))),
         ("end-date", Some(("end_date", "2099-03-31"))),
         ("remove-end-date", None),
         ("change", Some(("action", "enable"))),

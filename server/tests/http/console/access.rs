@@ -13,7 +13,7 @@ use testkit::browser::{Browser, TestResponse};
 use url::form_urlencoded::Serializer;
 
 use crate::admin::roles::sign_in_admin;
-use crate::sso::gate::flow;
+use crate::sso::forward_auth::flow;
 
 const REVIEW: &str = "/admin/applications/review";
 const SAVE: &str = "/forms/admin/applications/access";

@@ -11,7 +11,7 @@ use testkit::visit::assert_shows;
 
 use crate::admin::roles::{sign_in_admin, sign_in_admin_with_key};
 use crate::sign_in::step_up::STALE_SECS;
-use crate::sso::gate::flow;
+use crate::sso::forward_auth::flow;
 use crate::sso::oidc::client::{
     ALL_SCOPES, CALLBACK, Client, DISCOVERY, PKCE, SILENT, VERIFIER, assert_error, assert_error_page, click, declare,
     settings, url,

@@ -53,7 +53,7 @@ async fn refused_attempts_name_their_action_and_target_but_no_secret() {
     let id = admin.inspection().account(&GRACE).await.expect("an account").id;
     let token = create_token(&mut browser, Role::Auditor).await;
 
-    let fields = [("id", id.as_str()), ("role", "auditor"), ("fingerprint", "1A2B-3C4D")];
+    let fields = [("id", id.as_str()), ("role", "auditor"), ("approval_code", "1A2B-3C4D")];
     assert!(!may_submit(&mut browser, "person/role", &fields).await);
     for action in ["disable", "delete"] {
         call(&app, &token, &Method::POST, "/accounts/grace.hopper/actions", &json!({ "action": action })).await;

@@ -185,7 +185,7 @@ async fn second_administrator_counts_only_with_a_console_passkey() {
     assert_eq!(links(&browser.open("/admin").await, ".overview .item a"), [expected]);
 
     let approval_code = account.factors.iter().find_map(|factor| factor.approval_code.as_deref()).expect("a key");
-    admin.accounts().approve_key(&GRACE, approval_code).await.expect("a key");
+    admin.accounts().approve_passkey(&GRACE, approval_code).await.expect("a key");
     assert_eq!(problems(&mut browser).await.len(), 0);
     admin.accounts().disable(&GRACE).await.expect("an account");
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);
@@ -229,7 +229,7 @@ async fn audit_log_near_its_limit_needs_attention() {
 
     let services = app.services();
     while services.audit.usage().await.expect("a store").warning(None).is_none() {
-        let events = (0..10).map(|_| services.admin.caller().event(Action::SignedIn)).collect();
+        let events = (0..10).map(|_| services.admin.event(Action::SignedIn)).collect();
         services.audit.record_all(events).await.expect("a store");
         services.audit.chain_pending().await.expect("a store");
     }

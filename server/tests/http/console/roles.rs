@@ -22,7 +22,7 @@ use crate::admin::roles::{
     ALL, AUDIT, Fields, MANAGE, REDIRECT_URI, SUPPORT, admin_key, create_token, may_submit, register_application,
     sign_in_admin,
 };
-use crate::sso::gate::flow;
+use crate::sso::forward_auth::flow;
 
 /// An account with a role, which is not the admin's.
 const COLLEAGUE: &str = "colleague@example.org";
@@ -173,7 +173,7 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
     ("change", ("action", "sign-out-device"), SUPPORT),
     ("change", ("action", "end-sessions"), SUPPORT),
     ("recover", ("lost", ""), SUPPORT),
-    ("approve-key", ("fingerprint", "1A2B-3C4D-5E6F-7A8B-9C0D"), SUPPORT),
+    ("approve-key", ("approval_code", "1A2B-3C4D-5E6F-7A8B-9C0D"), SUPPORT),
     ("details", ("name", "Grace"), SUPPORT),
     ("end-date", ("end_date", "2099-03-31"), SUPPORT),
     ("change", ("action", "disable"), SUPPORT),

@@ -18,7 +18,7 @@ pub async fn issue_link(app: &TestApp) -> String {
     let link = services
         .organisation
         .setup
-        .issue_link(services.admin.caller().actor())
+        .issue_link(services.admin.actor())
         .await
         .expect("a store")
         .expect("no administrator");

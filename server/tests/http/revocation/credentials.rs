@@ -16,8 +16,8 @@ use testkit::service::Service;
 use testkit::visit::enrol_totp;
 
 use crate::admin::roles::{call, create_token, sign_in_admin_with_key};
-use crate::sso::gate::app_passwords;
-use crate::sso::gate::flow::{self, ProxyFamily, auth_request, portal_path, send};
+use crate::sso::forward_auth::app_passwords;
+use crate::sso::forward_auth::flow::{self, ProxyFamily, auth_request, portal_path, send};
 use crate::sso::oidc::client::{ALL_SCOPES, Client, HOUR, Tokens, settings};
 
 const WIKI: &str = "https://wiki.example.org/";
@@ -185,8 +185,10 @@ impl Credentials {
         let app = &self.app;
         match kind {
             CredentialKind::Session => has_session(&mut self.device.clone()).await,
-            CredentialKind::GateCookie => is_accepted(&ask_gate(app, WIKI, &self.gate_cookie).await),
-            CredentialKind::SharedGateCookie => is_accepted(&ask_gate(app, SHOP, &self.shared_gate_cookie).await),
+            CredentialKind::GateCookie => is_accepted(&ask_forward_auth(app, WIKI, &self.gate_cookie).await),
+            CredentialKind::SharedGateCookie => {
+                is_accepted(&ask_forward_auth(app, SHOP, &self.shared_gate_cookie).await)
+            }
             CredentialKind::AppPassword => {
                 let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", WIKI);
                 is_accepted(&send(request.bearer_auth(&self.app_password)).await)
@@ -221,7 +223,7 @@ impl Credentials {
             }
             CredentialKind::TrustedBrowser => {
                 let mut browser = app.browser();
-                browser.set_device_id(self.device.device().expect("a device cookie"));
+                browser.set_browser_id(self.device.device().expect("a device cookie"));
                 has_session(&mut self.after_email_step(browser).await).await
             }
             CredentialKind::Passkey => {
@@ -282,7 +284,7 @@ async fn prove_key(browser: &mut Browser, key: &mut Authenticator, route: &str) 
     browser.api(Method::PUT, route, assertion).await
 }
 
-async fn ask_gate(app: &TestApp, url: &str, cookie: &str) -> TestResponse {
+async fn ask_forward_auth(app: &TestApp, url: &str, cookie: &str) -> TestResponse {
     let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", url);
     send(request.header("accept", "text/html").header("cookie", cookie)).await
 }
@@ -291,10 +293,10 @@ async fn ask_gate(app: &TestApp, url: &str, cookie: &str) -> TestResponse {
 async fn fetch_gate_cookie(app: &TestApp, browser: &mut Browser, url: &str) -> String {
     let cookie_of = |response: &TestResponse| response.cookies()[0].split(';').next().expect("a cookie").to_owned();
 
-    let redirect = ask_gate(app, url, "other=1").await;
+    let redirect = ask_forward_auth(app, url, "other=1").await;
     let page = browser.get(&portal_path(&redirect)).await;
     let exchange = page.location().or_else(|| page.attribute("main a", "href")).expect("a way back");
-    cookie_of(&ask_gate(app, &exchange, &cookie_of(&redirect)).await)
+    cookie_of(&ask_forward_auth(app, &exchange, &cookie_of(&redirect)).await)
 }
 
 async fn issue_invitation(app: &TestApp, browser: &mut Browser) -> String {

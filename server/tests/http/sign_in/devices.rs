@@ -9,7 +9,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 /// A well-formed device id that was never issued.
-const UNKNOWN_DEVICE_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
+const UNKNOWN_BROWSER_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const MAX_AGE_ONE_YEAR: &str = "Max-Age=31536000";
 
@@ -56,8 +56,8 @@ on_each_store! {
     async fn device_cookie_is_secure_and_host_prefixed_over_https(backend: Backend) {
         let app = TestApp::https(backend).await;
         let mut browser = app.browser();
-        browser.set_device_id("x");
-        browser.cookies.insert("postern-device".to_owned(), UNKNOWN_DEVICE_ID.to_owned());
+        browser.set_browser_id("x");
+        browser.cookies.insert("postern-device".to_owned(), UNKNOWN_BROWSER_ID.to_owned());
 
         let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
         let response = browser.post(&page, forms::CHECK, &[("code", &code)]).await;
@@ -65,7 +65,7 @@ on_each_store! {
         let (name, attributes) = device_cookie(&response).expect("a device cookie");
         assert_eq!(name, "__Host-postern-device");
         assert_eq!(attributes, ["HttpOnly", MAX_AGE_ONE_YEAR, "Path=/", "SameSite=Lax", "Secure"]);
-        assert_ne!(browser.device(), Some(UNKNOWN_DEVICE_ID), "the unprefixed cookie is ignored");
+        assert_ne!(browser.device(), Some(UNKNOWN_BROWSER_ID), "the unprefixed cookie is ignored");
         assert!(is_signed_in(&browser, browser.session_id()).await);
     }
 
@@ -98,14 +98,14 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let owner = Owner::sign_up(&app, ADA).await;
         let initial_count = notification_count(&app);
-        let device_id = owner.browser.device().expect("a device cookie").to_owned();
+        let browser_id = owner.browser.device().expect("a device cookie").to_owned();
 
         let mut sign_in_count = 0;
-        for forged in [UNKNOWN_DEVICE_ID, "", "x", "not a device", "%00", &format!("{device_id}="), &device_id[1..], &device_id.to_lowercase()] {
+        for forged in [UNKNOWN_BROWSER_ID, "", "x", "not a device", "%00", &format!("{browser_id}="), &browser_id[1..], &browser_id.to_lowercase()] {
             app.advance(721);
             let mut browser = app.browser();
 
-            browser.set_device_id(forged);
+            browser.set_browser_id(forged);
             let page = browser.get("/").await;
             page.page(200, "Four ways to prove it’s you");
             assert!(device_cookie(&page).is_none(), "{forged:?} is neither replaced nor taken back");
@@ -127,13 +127,13 @@ on_each_store! {
         let grace = signed_in(&app, GRACE).await;
 
         let mut attacker = app.browser();
-        attacker.set_device_id(ada.browser.device().expect("a device cookie"));
+        attacker.set_browser_id(ada.browser.device().expect("a device cookie"));
         attacker.get("/").await.page(200, "Four ways to prove it’s you");
         assert!(!is_signed_in(&attacker, attacker.session_id()).await);
 
         app.advance(721);
         let mut pending_browser = pending_sign_in(&app, ADA).await;
-        pending_browser.set_device_id(ada.browser.device().expect("a device cookie"));
+        pending_browser.set_browser_id(ada.browser.device().expect("a device cookie"));
         assert!(!is_signed_in(&pending_browser, pending_browser.session_id()).await, "the device cookie replaces no factor");
         pending_browser.get("/sign-in").await.page(200, "Confirm with a second method");
 
@@ -160,7 +160,7 @@ on_each_store! {
         let page = other.follow(rejected).await;
         assert!(page.has_form(forms::SEND) && page.flash_message().is_some(), "the network is rate limited");
 
-        other.set_device_id(UNKNOWN_DEVICE_ID);
+        other.set_browser_id(UNKNOWN_BROWSER_ID);
         app.advance(30);
         let rejected = other.post_form(forms::SEND, &[("address", ADA)]).await;
         assert!(other.follow(rejected).await.has_form(forms::SEND), "a forged device cookie is not exempt");

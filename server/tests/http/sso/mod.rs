@@ -1,5 +1,5 @@
 //! Signing in to applications: forward auth, OpenID Connect and RADIUS.
 
-pub mod gate;
+pub mod forward_auth;
 pub mod oidc;
 mod radius;

@@ -154,7 +154,7 @@ fn exercise_commands(postern: &Postern) {
 
 #[tokio::test]
 async fn commands_ask_before_they_remove_a_passkey_that_opens_a_vault() {
-    let postern = Postern::embedded().await.with_security_key().await;
+    let postern = Postern::embedded().await.with_passkey().await;
     let account = postern.json(&["show", ADA]);
     let id = account["factors"][0]["id"].as_str().expect("an id");
 

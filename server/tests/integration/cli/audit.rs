@@ -3,7 +3,7 @@
 use postern_app::Services;
 use postern_core::model::{FactorKind, UserId};
 use postern_core::port::{Clock as _, Entropy};
-use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditSubject};
 use postern_platform::process::current_user_name;
 use postern_platform::{SystemClock, SystemEntropy};
 use testkit::commands::{ADA, Postern};
@@ -17,7 +17,7 @@ async fn add_sign_ins(services: &Services, count: usize) {
         let user_name = "grace.hopper".to_owned();
         let actor = Actor { kind: ActorKind::Session, id: Some(id), name: Some(user_name.clone()), token: None };
         AuditEvent {
-            subject: Some(Subject { id, user_name }),
+            subject: Some(AuditSubject { id, user_name }),
             factor: Some(FactorKind::new("totp")),
             level: Some(2),
             network: Some("2001:db8:1234:5678::/64".to_owned()),

@@ -319,7 +319,7 @@ async fn certificate_expires(check: Check) {
 }
 
 async fn portal_moves_to_another_host(check: Check) {
-    let mut postern = start_healthy(installation(&[]).await.with_security_key().await, check).await;
+    let mut postern = start_healthy(installation(&[]).await.with_passkey().await, check).await;
     restart_with(&mut postern, "POSTERN_PUBLIC_ORIGIN", "https://id.example.org");
 
     let warning = "the passkeys of 1 person work only at localhost";
@@ -475,7 +475,7 @@ async fn audit_log_fills_up(check: Check) {
     expect(&postern, check, Good).await;
 
     while services.audit.usage().await.expect("a store").bytes < 50_000 {
-        let events = (0..10).map(|_| services.admin.caller().event(Action::SignedIn)).collect();
+        let events = (0..10).map(|_| services.admin.event(Action::SignedIn)).collect();
         services.audit.record_all(events).await.expect("a store");
         services.audit.chain_pending().await.expect("a store");
     }

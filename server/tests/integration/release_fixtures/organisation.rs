@@ -5,7 +5,8 @@
 //! 2. An account was disabled and one deleted, a passkey removed and one reported, an invitation revoked, an
 //!    application removed, an API key disabled, and a factor throttled.
 //! 3. A day later, `postern upgrade` of 0.2.0 converted the store.
-//! 4. `postern upgrade` of 0.4.0 brought it to version 9, and that of 0.6.0 to version 11. No portal has served it since.
+//! 4. `postern upgrade` of 0.4.0 brought it to version 9, and that of 0.6.0 to version 11. No portal has served it
+//! since.
 
 use reqwest::Method;
 use serde::Deserialize;

@@ -137,18 +137,18 @@ where
 /// Creates users without the HTTP API, which would render a QR code for each.
 async fn create_users(mfa_api: MfaApi, service: &Service, count: usize) -> Vec<User> {
     let from = Network::from(std::net::IpAddr::from([192, 0, 2, 1]));
-    let caller = Arc::new(mfa_api.authenticate(from, &service.key, &service.secret).await.expect("an API key"));
+    let authenticated = Arc::new(mfa_api.authenticate(from, &service.key, &service.secret).await.expect("an API key"));
     run_concurrently(count, |number| {
-        let caller = Arc::clone(&caller);
+        let authenticated = Arc::clone(&authenticated);
         async move {
             // With six digits and this many users, a used code would now and then equal that of a later time step.
             let setting = Setting { digits: 8, ..Setting::default() };
-            let enrolment = caller.begin_totp(setting, None, None).await.expect("a user");
+            let enrolment = authenticated.begin_totp(setting, None, None).await.expect("a user");
             let phone = Phone::scan(enrolment.provisioning.uri.expose());
             let used_code = (number.is_multiple_of(USED_CODE_INTERVAL)).then(|| phone.code_at(unix_time()));
             if let Some(used_code) = &used_code {
                 let code = used_code.parse().expect("a code");
-                caller.verify_totp(&enrolment.id, &code).await.expect("it passes");
+                authenticated.verify_totp(&enrolment.id, &code).await.expect("it passes");
             }
             User { id: enrolment.id, phone, used_code }
         }
@@ -191,11 +191,11 @@ async fn rotate_and_kill(
     // Migrating a user takes at least one write, so this bound leaves users unmigrated after every kill.
     let max_writes = u64::try_from(users / (2 * INTERRUPTIONS)).expect("a number");
     while interruptions < INTERRUPTIONS {
-        let mut caller = old.with_new_connections();
+        let mut authenticated = old.with_new_connections();
         let to = new.clone();
         let metrics = app.postern.metrics();
         let kill_threshold = write_count(metrics).await + rng.u64(SETUP_WRITES..max_writes);
-        let rotating = tokio::spawn(async move { caller.try_rotate_to(&to).await });
+        let rotating = tokio::spawn(async move { authenticated.try_rotate_to(&to).await });
         wait::until("records to be moved", async || {
             rotating.is_finished() || write_count(metrics).await >= kill_threshold
         })

@@ -8,7 +8,7 @@ use futures::{StreamExt as _, stream};
 use postern_applications::rules::Method;
 use postern_core::model::Network;
 use postern_core::model::Target;
-use postern_sso::gate::GateRequest;
+use postern_sso::forward_auth::ProxiedRequest;
 use testkit::app::TestApp;
 use testkit::browser::raw;
 use testkit::redis::free_port;
@@ -84,14 +84,14 @@ async fn public_paths<'p>(app: &TestApp, host: &str, paths: &'p BTreeSet<String>
     let mut public = BTreeSet::new();
     for path in paths {
         let Ok(target) = Target::new("https", host, path) else { continue };
-        let request = GateRequest {
+        let request = ProxiedRequest {
             target: &target,
             method: &method,
             host_cookies: &[],
             shared_cookies: &[],
             network: Network::LOCAL,
         };
-        if app.services().organisation.gate.check(request).await.is_ok() {
+        if app.services().organisation.forward_auth.check(request).await.is_ok() {
             public.insert(path);
         }
     }

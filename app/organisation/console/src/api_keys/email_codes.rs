@@ -13,7 +13,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let key = admin.api_keys().get(&requested_id()).await?;
     Ok(page_reply(t!("console-key-email"), view(frame, key)))
 }

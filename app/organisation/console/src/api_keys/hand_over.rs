@@ -13,7 +13,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
 
     let key = admin.api_keys().get(&requested_id()).await?;
     let chosen = frame.entered(HandOverKey::PATH, field!(HandOverKey.account), "");
@@ -26,7 +26,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm<Console>)]
 async fn hand_over_key(id: Text, account: Text) -> UiResult {
     let admin: Management = extract_with_state(&HandOverKey::state()).await?;
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
 
     let account = account.optional().ok_or(AdminRefusal::InactiveRecipient)?;
     let keys = admin.api_keys();

@@ -36,7 +36,7 @@ struct Selection {
 async fn export(admin: UiResult<Management>, Query(Selection { id }): Query<Selection>) -> UiResult<Response> {
     let page = id.as_deref().map_or_else(|| paths::APPLICATIONS.to_string(), application_url);
     let file = async |admin: Management| {
-        if !admin.caller().has(ReadAuditLog) {
+        if !admin.has(ReadAuditLog) {
             // Unlike `page`, this one needs the same permission, and says so.
             return Ok(Redirect::to(paths::AUDIT.path()).into_response());
         }

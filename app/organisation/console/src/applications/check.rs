@@ -28,7 +28,7 @@ pub struct Answer {
     pub id: String,
     pub name: String,
     pub is_invited: bool,
-    pub has_waiting_key: bool,
+    pub has_waiting_passkey: bool,
     pub verdict: AccessVerdict,
     /// Empty unless the application uses OpenID Connect.
     pub claims: Claims,
@@ -58,8 +58,8 @@ async fn answer(admin: &Management, application: &ApplicationView, person: &str,
     };
     let name = account.name().to_owned();
     let is_invited = account.state == LifecycleState::Invited;
-    let has_waiting_key = account.has_waiting_key();
-    Ok(Answer { id: account.id, name, is_invited, has_waiting_key, verdict, claims })
+    let has_waiting_passkey = account.has_waiting_passkey();
+    Ok(Answer { id: account.id, name, is_invited, has_waiting_passkey, verdict, claims })
 }
 
 pub fn view(frame: Frame, Check { application, search, people, url, answer }: Check) -> AnyView {
@@ -112,7 +112,7 @@ fn banner(answer: &Answer) -> AnyView {
         {
             Some(t!("console-app-check", "invited"))
         }
-        verdict => Some(describe_verdict(verdict, None, answer.has_waiting_key).text),
+        verdict => Some(describe_verdict(verdict, None, answer.has_waiting_passkey).text),
     };
 
     let action = quiet_link(t!("console-app-check", "profile"), person_url(&answer.id));

@@ -11,7 +11,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), view(frame, Recipe::all())))
 }
 

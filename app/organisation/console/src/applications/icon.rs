@@ -16,7 +16,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let application = admin.applications().get(&requested_id()).await?.application;
     if application.source != Source::Store {
         return Ok(Reply::redirect_to(&Tab::Settings.url(&application.id)));

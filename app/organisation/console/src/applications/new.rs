@@ -44,18 +44,18 @@ pub fn client_type(is_public: bool) -> String {
 }
 
 async fn load_proxy_form(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
     Ok(page_reply(t!("console-app-add"), page))
 }
 
 async fn load_openid_form(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), openid_view(frame, admin.groups().list().await?)))
 }
 
 async fn load_radius_form(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     Ok(page_reply(t!("console-app-add"), radius_view(frame, admin.groups().list().await?)))
 }
 

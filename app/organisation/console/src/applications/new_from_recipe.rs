@@ -21,7 +21,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let Some(recipe) = Recipe::find(&requested_id()) else {
         return Ok(Reply::redirect_to(paths::NEW_APPLICATION.path()));
     };
@@ -50,7 +50,7 @@ async fn add_from_recipe(
 
     let name = name.text().trim().to_owned();
     let administrators = match administrators.optional() {
-        Some(ME) => Some(ApplicationAdmins::Account(admin.caller().actor().id.ok_or(UiError::BadRequest)?.to_string())),
+        Some(ME) => Some(ApplicationAdmins::Account(admin.actor().id.ok_or(UiError::BadRequest)?.to_string())),
         Some(group) => Some(ApplicationAdmins::Group(parse(group, Field::Administrators)?)),
         None => None,
     };

@@ -52,12 +52,12 @@ fn table(id: &str, search: &str, AdmittedPeople { items, next, total, offset }: 
 }
 
 fn row(id: &str, admitted: AdmittedPerson) -> Vec<AnyView> {
-    let AdmittedPerson { person, address, status, has_waiting_key, level, verdict } = admitted;
+    let AdmittedPerson { person, address, status, has_waiting_passkey, level, verdict } = admitted;
     let is_invited = status != AccountStatus::Active;
     let AccessStatus { tone, icon, text } = if is_invited {
         AccessStatus { tone: Tone::Neutral, icon: IconName::Mail, text: account_status_name(status) }
     } else {
-        describe_verdict(&verdict, None, has_waiting_key)
+        describe_verdict(&verdict, None, has_waiting_passkey)
     };
 
     let person_id = person.id.to_string();

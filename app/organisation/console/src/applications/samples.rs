@@ -229,7 +229,7 @@ fn admitted() -> AdmittedPeople {
         person: ada(),
         address: "ada@example.org".into(),
         status: AccountStatus::Active,
-        has_waiting_key: false,
+        has_waiting_passkey: false,
         level: 1,
         verdict,
     };
@@ -270,7 +270,7 @@ fn check() -> Check {
         id,
         name,
         is_invited: false,
-        has_waiting_key: false,
+        has_waiting_passkey: false,
         verdict: AccessVerdict::Allowed { level: 2 },
         claims,
     };

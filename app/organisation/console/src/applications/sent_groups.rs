@@ -30,7 +30,7 @@ async fn send_groups(
     let admin: Management = extract_with_state(&SendGroups::state()).await?;
 
     let form = SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let saved = admin.applications().get(form.id.text()).await?.application;
 
     let fields = ApplicationFields {

@@ -30,7 +30,7 @@ pub fn routes() -> Router<Console> {
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let profile = admin.applications().profile(&requested_id()).await?;
     if can_change(&frame, &profile.application) {
-        admin.caller().require(ManageApplications)?;
+        admin.require(ManageApplications)?;
     }
     let content = settings_tab(&frame, &profile.application);
     Ok(page_reply(&profile.application.name, page::view(&frame, &profile, Tab::Settings, content)))
@@ -59,7 +59,7 @@ async fn change(
     allow_missing_message_authenticator: Text,
 ) -> UiResult {
     let admin: Management = extract_with_state(&Change::state()).await?;
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
     if baseline.optional().is_some_and(|shown| shown != baseline_of(&saved.settings).0) {

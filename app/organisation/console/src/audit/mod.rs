@@ -47,7 +47,7 @@ struct Listing {
 }
 
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
-    admin.caller().require(Permission::ReadAuditLog)?;
+    admin.require(Permission::ReadAuditLog)?;
     let filters = AuditFilters::of_page();
     let cursor = query("cursor");
     let is_first_page = cursor.is_none();

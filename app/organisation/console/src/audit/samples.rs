@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_admin::{AuditChoices, AuditEntry, NamedApplication, NamedPerson};
 use postern_core::engine::Paged;
 use postern_core::factor::totp;
-use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditValue, Subject};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditSubject, AuditValue};
 use postern_web::ui::samples::{Samples, at};
 
 use super::filters::AuditFilters;
@@ -44,7 +44,7 @@ pub(super) fn entry(action: Action, hours_ago: u64, detail: &str) -> AuditEntry 
         at: at() - Duration::from_hours(hours_ago),
         action,
         actor: Actor { kind: ActorKind::Session, id: Some(ada().id), name: Some(ada().user_name), token: None },
-        subject: Some(Subject { id: bruno().id, user_name: bruno().user_name }),
+        subject: Some(AuditSubject { id: bruno().id, user_name: bruno().user_name }),
         application: Some("wiki".to_owned()),
         application_id: Some(wiki().id),
         factor: Some(totp::KIND),

@@ -4,7 +4,7 @@
 //! text. So nothing that people have typed passes through a message, where it could imitate a slot.
 
 use postern_admin::AuditEntry;
-use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
+use postern_core::factor::{email_code, hotp, passkey, recovery_codes, totp};
 use postern_core::model::{AccessCode, EmailAddress};
 use postern_identity::audit::detail::{SAMPLE_RESET, is_expiry, parse_new_level, parse_renaming};
 use postern_identity::audit::{Action, ActorKind, AuditEvent};
@@ -222,7 +222,7 @@ fn method(kind: Option<&FactorKind>) -> String {
         Some(kind) if *kind == email_code::KIND => t!("console-event-with-email"),
         Some(kind) if *kind == totp::KIND => t!("console-event-with-app"),
         Some(kind) if *kind == hotp::KIND => t!("console-event-with-token"),
-        Some(kind) if *kind == security_key::KIND => t!("console-event-with-passkey"),
+        Some(kind) if *kind == passkey::KIND => t!("console-event-with-passkey"),
         Some(kind) if *kind == recovery_codes::KIND => t!("console-event-with-recovery-code"),
         Some(kind) if *kind == AccessCode::KIND => t!("console-event-with-access-code"),
         _ => t!("console-event-with-other"),

@@ -13,7 +13,11 @@ pub struct AccessStatus {
 }
 
 /// Says why a person is allowed or refused.
-pub fn describe_verdict(verdict: &AccessVerdict, admitted_as: Option<&Member>, has_waiting_key: bool) -> AccessStatus {
+pub fn describe_verdict(
+    verdict: &AccessVerdict,
+    admitted_as: Option<&Member>,
+    has_waiting_passkey: bool,
+) -> AccessStatus {
     let allowed = |text| AccessStatus { tone: Tone::Positive, icon: IconName::Check, text };
     let refused = |text| AccessStatus { tone: Tone::Neutral, icon: IconName::Ban, text };
     let needs = |icon, text| AccessStatus { tone: Tone::Warning, icon, text };
@@ -39,7 +43,7 @@ pub fn describe_verdict(verdict: &AccessVerdict, admitted_as: Option<&Member>, h
         }),
         AccessVerdict::LevelTooLow { level: level::PASSKEY, .. } => {
             let text =
-                if has_waiting_key { t!("console-person-needs", "approval") } else { t!("console-needs-passkey") };
+                if has_waiting_passkey { t!("console-person-needs", "approval") } else { t!("console-needs-passkey") };
             needs(IconName::Key, text)
         }
         AccessVerdict::LevelTooLow { .. } => needs(IconName::Smartphone, t!("console-needs-second-factor")),

@@ -50,7 +50,7 @@ impl Candidate {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let entry = query("entry").unwrap_or_default();
     let address = query("address").unwrap_or_default();
     Ok(match Candidate::find(&admin, &entry, &address).await? {
@@ -63,7 +63,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm<Console>)]
 async fn link_entry(entry: Text, address: Text) -> UiResult {
     let admin: Management = extract_with_state(&LinkEntry::state()).await?;
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let address = parse(address.text(), Field::Address)?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
 }

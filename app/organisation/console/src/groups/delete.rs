@@ -13,7 +13,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let members = members_of(&admin, &details.name, "", None).await?.items;
     Ok(page_reply(t!("console-delete-group"), view(frame, details, members)))
@@ -22,7 +22,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm<Console>)]
 async fn delete_group(group: Text) -> UiResult {
     let admin: Management = extract_with_state(&DeleteGroup::state()).await?;
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let name = admin.groups().get(group.text()).await?.name;
     let deleted = admin.groups().delete(&name).await?;
     Ok(done(paths::GROUPS, t!("console-group-deleted", name = deleted.name)))

@@ -17,12 +17,12 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_new(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     Ok(page_reply(t!("console-create-group"), new_view(frame)))
 }
 
 async fn load_edit(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     Ok(page_reply(t!("console-edit-group"), edit_view(frame, requested_group(&admin).await?)))
 }
 
@@ -42,7 +42,7 @@ async fn summarize_create(_: SignedIn, form: CreateGroup) -> UiResult<ActionSumm
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm<Console>)]
 async fn change_group(id: Text, name: Text, description: Text) -> UiResult {
     let admin: Management = extract_with_state(&ChangeGroup::state()).await?;
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let old = admin.groups().get(id.text()).await?.name;
     let group = admin.groups().change(&old, &fields(&name, &description)).await?;
     let outcome = if group.name == old.as_str() {

@@ -14,7 +14,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();
     let people = find_people(&admin, &search).await?;

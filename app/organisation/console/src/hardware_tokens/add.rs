@@ -20,12 +20,12 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_import(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     Ok(page_reply(t!("console-import-tokens"), import_view(frame)))
 }
 
 async fn load_new(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     Ok(page_reply(t!("console-add-token"), new_view(frame)))
 }
 
@@ -52,7 +52,7 @@ async fn summarize_import(admin: Management, form: Import) -> UiResult<ActionSum
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm<Console>)]
 async fn add(serial: Text, seed: SecretText, encoding: Text, kind: Text, algorithm: Text, digits: Text) -> UiResult {
     let admin: Management = extract_with_state(&Add::state()).await?;
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
 
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };
     let mut kind = kind.text().split('-');

@@ -23,7 +23,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
     let serial = given(field!(Assign.serial), "id");
     let person = given(field!(Assign.account), "person");
@@ -44,7 +44,7 @@ async fn assign(serial: Text, account: Text, search: Text, find: Text) -> UiResu
         return Ok(Reply::redirect(PAGE).with_query(query.trim_start_matches('?')));
     }
 
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     let person = admin.inspection().account(&account.optional().ok_or(AdminRefusal::NobodyChosen)?).await?;
     let serial = serial.optional().ok_or(AdminRefusal::Invalid(Field::Serial))?;
     admin.hardware_tokens().assign_free(serial, &person.id).await?;

@@ -18,7 +18,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_take_back(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
     require_to_change(&admin, assignee.has_role, SupportAccounts)?;
@@ -26,7 +26,7 @@ async fn load_take_back(admin: Management, frame: Frame) -> UiResult {
 }
 
 async fn load_delete(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let token = admin.hardware_tokens().get(&requested_id()).await?;
     if token.assignee.is_some() {
         return Ok(show_in_list(&token.serial));
@@ -43,7 +43,7 @@ fn show_in_list(serial: &str) -> Reply {
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm<Console>)]
 async fn take_back(serial: Text, account: Text) -> UiResult {
     let admin: Management = extract_with_state(&TakeBack::state()).await?;
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     let person = admin.inspection().account(&account.text()).await?;
     admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
     let name = person.name();

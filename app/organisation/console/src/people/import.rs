@@ -26,7 +26,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     Ok(page_reply(t!("console-import"), view(frame, admin.groups().list().await?)))
 }
 

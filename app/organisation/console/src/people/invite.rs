@@ -25,7 +25,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     if let Some(id) = query("id") {
         let account = admin.inspection().account(&id).await?;
         frame.flash = FlashMessage::default()
@@ -52,7 +52,7 @@ async fn invite(
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
     let admin: Management = extract_with_state(&Invite::state()).await?;
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     let fields = InviteeFields {
         address: address.text().to_owned(),
         name: Some(name.text().to_owned()),

@@ -9,7 +9,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     Ok(page_reply(t!("console-release"), view(frame)))
 }
 

@@ -3,8 +3,8 @@
 use postern_admin::AccountAction::{
     self, AddGroup, ApproveKey, AssignToken, ConfirmAddress, Delete, Disable, Enable, EndSessions, GrantRole,
     InviteAgain, OpenEnrolment, RecoveryLink, Remind, RemindPasskey, RemoveFactor, RemoveGroup, ResendInvitation,
-    ResetFactors, RevokeInvitation, RevokeRole, SendInvitation, SetAddress, SetEndDate, SetName, SignOutDevice,
-    Unblock, Unlink,
+    ResetFactors, RevokeInvitation, RevokeRole, SendInvitation, SetAddress, SetEndDate, SetName, SignOutDevice, Unlink,
+    Unlock,
 };
 use postern_admin::{AccountView, DisabledBy, Reason, SignInMethod};
 use postern_core::model::EnrolmentWindow;
@@ -26,7 +26,7 @@ pub const MENU: [AccountAction; 5] = [OpenEnrolment, ResetFactors, Disable, Unli
 /// Returns the name of an action on buttons and in a step-up.
 pub fn label(action: AccountAction) -> String {
     match action {
-        Unblock => t!("console-person-unlock"),
+        Unlock => t!("console-person-unlock"),
         Remind | RemindPasskey => t!("console-person-remind"),
         OpenEnrolment => t!("console-open-enrolment"),
         SendInvitation => t!("console-person-send"),
@@ -57,7 +57,7 @@ pub fn label(action: AccountAction) -> String {
 /// Returns the kind of the button that confirms an action. It is `Danger` if the action is destructive.
 pub const fn button_kind(action: AccountAction) -> Kind {
     match action {
-        Unblock | OpenEnrolment | AddGroup | Enable | Remind | RemindPasskey | SendInvitation | ResendInvitation
+        Unlock | OpenEnrolment | AddGroup | Enable | Remind | RemindPasskey | SendInvitation | ResendInvitation
         | InviteAgain => Kind::Filled,
         _ => Kind::Danger,
     }
@@ -76,7 +76,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
     let may_enable = person.permissions_to_enable.iter().all(|permission| context.may(*permission));
 
     let applies = match action {
-        Unblock => {
+        Unlock => {
             !account.locked_applications.is_empty()
                 || context.has_reason(|reason| {
                     matches!(
@@ -117,7 +117,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
 pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> Option<Question> {
     let name = context.name();
     let account = context.account();
-    let own = context.person.is_caller.then(|| t!("console-person-own-account"));
+    let own = context.person.is_own_account.then(|| t!("console-person-own-account"));
     let tokens = account.admin_tokens.len();
     let tokens = (tokens > 0).then(|| t!("console-person-loses-admin-tokens", count = tokens));
     let issued = account.role.map(|_| t!("console-person-loses-issued"));
@@ -146,7 +146,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
         ),
         SignOutDevice => {
             let device = context.person.devices.iter().find(|device| device.handle.to_string() == item)?;
-            let title = t!("console-person-sign-out", "question", name = name, device = device_heading(&device));
+            let title = t!("console-person-sign-out", "question", name = name, device = device_heading(device));
             let applications = (!device.applications.is_empty())
                 .then(|| t!("console-person-sign-out", "applications", names = list(device.applications.clone())));
             (title, None, vec![Some(t!("console-person-sign-out", "text", network = &device.network)), applications])
@@ -210,7 +210,7 @@ pub fn report(action: AccountAction, account: &AccountView, item: &str) -> Strin
     let method = describe_item(account, item).unwrap_or_default();
 
     match action {
-        Unblock => t!("console-person-unlock", "done", name = name),
+        Unlock => t!("console-person-unlock", "done", name = name),
         Remind | RemindPasskey => t!("console-person-remind", "done", address = address),
         OpenEnrolment => t!("console-person-open-enrolment", "done", name = name),
         SendInvitation => t!("console-person-send", "done", address = address),

@@ -62,7 +62,7 @@ fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -
 
     let result = verdict.map(|verdict| {
         let tone = if verdict.is_allowed() { Tone::Positive } else { Tone::Warning };
-        let text = describe_verdict(&verdict, None, context.account().has_waiting_key()).text;
+        let text = describe_verdict(&verdict, None, context.account().has_waiting_passkey()).text;
         text_banner(tone, text)
     });
 
@@ -93,7 +93,7 @@ fn row(context: &PersonContext, application: &ApplicationAccess) -> Vec<AnyView>
     let AccessStatus { tone, icon, text } = match application.upcoming_level {
         Some(upcoming) => {
             let day = time::day(upcoming.from);
-            let text = if upcoming.needs_key() {
+            let text = if upcoming.needs_passkey() {
                 t!("console-person-needs", "passkey-from", day = day)
             } else {
                 t!("console-person-needs", "factor-from", day = day)
@@ -103,7 +103,7 @@ fn row(context: &PersonContext, application: &ApplicationAccess) -> Vec<AnyView>
         None => describe_verdict(
             &application.verdict,
             application.admitted_as.as_ref(),
-            context.account().has_waiting_key(),
+            context.account().has_waiting_passkey(),
         ),
     };
 

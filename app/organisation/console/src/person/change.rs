@@ -57,7 +57,7 @@ pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Opt
 pub(crate) async fn change_person(id: Text, action: Text, item: Text) -> UiResult {
     let admin: Management = extract_with_state(&ChangePerson::state()).await?;
     let action = parse_action(action.text()).ok_or(UiError::BadRequest)?;
-    admin.caller().require(action.permission())?;
+    admin.require(action.permission())?;
     let account = admin.inspection().account(&id.text()).await?;
     require_to_change(&admin, account.role.is_some(), action.permission())?;
 

@@ -3,7 +3,7 @@
 use itertools::Itertools;
 use postern_admin::{AccountAction, AccountView, DisabledBy, FactorView, Person, Reason};
 use postern_applications::LinkView;
-use postern_core::factor::{recovery_codes, security_key};
+use postern_core::factor::{passkey, recovery_codes};
 use postern_core::model::{DisplayAddress, Permission};
 use postern_management::GroupView;
 use postern_web::ui::activity::{method_added, method_used};
@@ -53,7 +53,7 @@ impl PersonContext {
 
     /// Returns whether the admin may take an action on this person.
     pub fn may_take(&self, action: AccountAction) -> bool {
-        self.may(action.permission()) && (action.is_allowed_on_own_account() || !self.person.is_caller)
+        self.may(action.permission()) && (action.is_allowed_on_own_account() || !self.person.is_own_account)
     }
 
     /// Returns the entry of the directory that the person follows.
@@ -156,7 +156,7 @@ impl Subpage {
 }
 
 pub fn is_key(factor: &FactorView) -> bool {
-    factor.kind == security_key::KIND.as_str()
+    factor.kind == passkey::KIND.as_str()
 }
 
 pub fn is_recovery_codes(factor: &FactorView) -> bool {

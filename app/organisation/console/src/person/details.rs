@@ -83,7 +83,7 @@ async fn set_details(id: Text, name: Text, shown_name: Text, address: Text) -> U
     let admin: Management = extract_with_state(&SetDetails::state()).await?;
     let name = edited_name(&name, &shown_name);
     let address = address.optional();
-    admin.caller().require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
+    admin.require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;
 
     if let Some(address) = address {
         admin.accounts().set_address_and_name(&id.text(), &parse(address, Field::Address)?, name).await?;

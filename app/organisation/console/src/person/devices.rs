@@ -40,14 +40,14 @@ fn list(context: &PersonContext, limit: usize) -> AnyView {
 }
 
 fn device_row(context: &PersonContext, device: &Device) -> AnyView {
-    let name = device_heading(&device);
+    let name = device_heading(device);
     let full_name = format!("{name}, {}", device.network);
     let sign_out = change::item_button(AccountAction::SignOutDevice, context, &device.handle.to_string(), &full_name);
     let applications = (!device.applications.is_empty()).then(|| device.applications.join(", ").into_any());
     let time = view! { <RelativeTime at=device.last_used_at now=context.frame.now /> };
     let active = embed(&t!("account-last-active", time = SLOT), time);
     let facts = in_one_line(applications.into_iter().chain([active, device.network.clone().into_any()]));
-    view! { <Item icon=device_icon(&device) title=name.into_any() facts>{sign_out}</Item> }.into_any()
+    view! { <Item icon=device_icon(device) title=name.into_any() facts>{sign_out}</Item> }.into_any()
 }
 
 fn token_row(token: &AdminTokenView) -> AnyView {

@@ -35,7 +35,7 @@ pub fn title(context: &PersonContext) -> String {
 pub fn may_extend(context: &PersonContext) -> bool {
     let person = &context.person;
     let may_grant = person.permissions_to_enable.iter().all(|permission| context.may(*permission));
-    context.may(SupportAccounts) && may_grant && !person.is_caller
+    context.may(SupportAccounts) && may_grant && !person.is_own_account
 }
 
 pub fn view(context: &PersonContext) -> Subpage {
@@ -69,7 +69,7 @@ fn removal_form(context: &PersonContext) -> AnyView {
 #[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm<Console>)]
 async fn set_end_date(id: Text, end_date: Text) -> UiResult {
     let admin: Management = extract_with_state(&SetEndDate::state()).await?;
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     let ends_at = parse_end_date(end_date.text(), admin.time_zone())?;
     save(&admin, id.text(), Some(ends_at)).await
 }
@@ -77,7 +77,7 @@ async fn set_end_date(id: Text, end_date: Text) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm<Console>)]
 async fn remove_end_date(id: Text) -> UiResult {
     let admin: Management = extract_with_state(&RemoveEndDate::state()).await?;
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     save(&admin, id.text(), None).await
 }
 

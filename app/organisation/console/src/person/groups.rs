@@ -47,7 +47,7 @@ async fn set_groups(
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
     let admin: Management = extract_with_state(&SetGroups::state()).await?;
-    admin.caller().require(ManageAccounts)?;
+    admin.require(ManageAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
 
     let join = difference(&group, &shown)?;

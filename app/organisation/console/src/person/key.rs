@@ -26,7 +26,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 }
 
 pub fn view(context: &PersonContext) -> Subpage {
-    let name = field!(ApprovePersonKey.fingerprint);
+    let name = field!(ApprovePersonKey.approval_code);
     let value = context.frame.entered(ApprovePersonKey::PATH, name, "");
     let refused = context.is_refused(ApprovePersonKey::PATH);
 
@@ -47,14 +47,14 @@ pub fn view(context: &PersonContext) -> Subpage {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm<Console>)]
-async fn approve_person_key(id: Text, fingerprint: Text) -> UiResult {
+async fn approve_person_key(id: Text, approval_code: Text) -> UiResult {
     let admin: Management = extract_with_state(&ApprovePersonKey::state()).await?;
     let account = admin.inspection().account(&id.text()).await?;
-    admin.accounts().approve_key(&id.text(), fingerprint.text().trim()).await?;
+    admin.accounts().approve_passkey(&id.text(), approval_code.text().trim()).await?;
     Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))
 }
 
 async fn summarize_key(admin: Management, form: ApprovePersonKey) -> UiResult<ActionSummary> {
     let (summary, _) = summarize(&admin, &form.id, label(AccountAction::ApproveKey)).await?;
-    Ok(summary.detail(t!("admin-approval-code"), form.fingerprint.text()))
+    Ok(summary.detail(t!("admin-approval-code"), form.approval_code.text()))
 }

@@ -72,7 +72,7 @@ async fn recover(id: Text, #[server(default)] lost: Vec<String>) -> UiResult {
     let console = Recover::state();
     let admin: Management = extract_with_state(&console).await?;
 
-    admin.caller().require(SupportAccounts)?;
+    admin.require(SupportAccounts)?;
     // Nothing may fail between issuing the link and showing it.
     let context = PersonContext {
         frame: Frame::load(&console, &admin, PAGE).await?,

@@ -34,7 +34,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     });
     let replacement = current.map(|_| view! { <p>{t!("console-person-grant-role", "replaces")}</p> });
 
-    let name = field!(GrantRole.fingerprint);
+    let name = field!(GrantRole.approval_code);
     let value = context.frame.entered(GrantRole::PATH, name, "");
     let label = t!("console-person-grant-role", "key");
     let hint = t!("console-person-grant-role", "hint");
@@ -55,12 +55,12 @@ pub fn role_label(context: &PersonContext) -> String {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm<Console>)]
-async fn grant_role(id: Text, role: Text, fingerprint: Text) -> UiResult {
+async fn grant_role(id: Text, role: Text, approval_code: Text) -> UiResult {
     let admin: Management = extract_with_state(&GrantRole::state()).await?;
-    admin.caller().require(ManageRoles)?;
+    admin.require(ManageRoles)?;
     let account = admin.inspection().account(&id.text()).await?;
     let role = parse(role.text(), Field::Role)?;
-    admin.roles().grant_role(&id.text(), role, fingerprint.optional()).await?;
+    admin.roles().grant_role(&id.text(), role, approval_code.optional()).await?;
     let report = t!("console-person-grant-role", "done", name = account.name(), role = i18n::role(role));
     Ok(changed(&account, report))
 }
@@ -69,5 +69,5 @@ async fn summarize_role(admin: Management, form: GrantRole) -> UiResult<ActionSu
     let (summary, _) = summarize(&admin, &form.id, label(AccountAction::GrantRole)).await?;
     Ok(summary
         .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), Field::Role)?))
-        .detail(t!("admin-approval-code"), form.fingerprint.text()))
+        .detail(t!("admin-approval-code"), form.approval_code.text()))
 }

@@ -6,7 +6,7 @@ use postern_admin::{
 };
 use postern_applications::{AccessVerdict, ApplicationAccess};
 use postern_applications::{LinkStatus, LinkView};
-use postern_core::factor::{email_code, recovery_codes, security_key, totp};
+use postern_core::factor::{email_code, passkey, recovery_codes, totp};
 use postern_core::model::{BrowserName, Event, EventKind, EventSource, Role, Secret};
 use postern_identity::Device;
 use postern_identity::people::{AccountStatus, LifecycleState};
@@ -180,7 +180,7 @@ fn bruno() -> Person {
         permissions_to_enable: Vec::new(),
         requires_second_factor: true,
         has_missed_enrolment: false,
-        is_caller: false,
+        is_own_account: false,
     }
 }
 
@@ -221,7 +221,7 @@ fn leaver() -> Person {
 
 fn locked_admin() -> Person {
     let mut person = bruno();
-    let key = factor("key", security_key::KIND.as_str(), "Laptop");
+    let key = factor("key", passkey::KIND.as_str(), "Laptop");
     let scopes = vec!["audit:read".into()];
     person.account.factors.push(FactorView {
         provider: Some("Windows Hello".into()),

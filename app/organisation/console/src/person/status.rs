@@ -104,7 +104,7 @@ fn remedy(context: &PersonContext) -> Option<AnyView> {
     let has_ended = context.has_reason(|reason| matches!(reason, Reason::Ended { .. }));
     let new_end_date = || quiet_link(end_date::title(context), context.url(paths::PERSON_END_DATE));
 
-    change::button(AccountAction::Unblock, context, Kind::Quiet)
+    change::button(AccountAction::Unlock, context, Kind::Quiet)
         .or_else(|| (has_ended && end_date::may_extend(context)).then(new_end_date))
         .or_else(|| is_mail_down.then(|| quiet_link(t!("console-check-mail-server"), paths::SETTINGS.to_string())))
         .or_else(|| (is_rejected && context.may(ManageAccounts)).then(new_address))

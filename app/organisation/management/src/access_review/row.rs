@@ -4,7 +4,7 @@
 use postern_applications::rules::{Member, Requirement};
 use postern_applications::{AccessVerdict, Application, Principal};
 use postern_core::assurance;
-use postern_core::factor::{email_code, is_second_factor, security_key};
+use postern_core::factor::{email_code, is_second_factor, passkey};
 use postern_core::model::{FactorLevel, Timestamp, User};
 use postern_core::rules::AllowListEntry;
 use postern_identity::accounts::FoundAccount;
@@ -133,7 +133,7 @@ fn reason(member: &Member) -> String {
 fn strongest_method(user: &User) -> String {
     let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
     match usable.max_by_key(|factor| (assurance::factor_level(factor), is_second_factor(factor))) {
-        Some(key) if key.kind == security_key::KIND && assurance::factor_level(key) < FactorLevel::Key => {
+        Some(key) if key.kind == passkey::KIND && assurance::factor_level(key) < FactorLevel::Passkey => {
             "unapproved-key".to_owned()
         }
         Some(factor) => factor.kind.to_string(),

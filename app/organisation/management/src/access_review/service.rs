@@ -38,7 +38,7 @@ pub struct AccessReviewService {
 impl Management {
     /// Returns the use case for access reviews.
     pub fn access_review(&self) -> AccessReviewService {
-        AccessReviewService { admin: self.caller().clone(), shared: self.shared.clone() }
+        AccessReviewService { admin: self.admin.clone(), shared: self.shared.clone() }
     }
 }
 

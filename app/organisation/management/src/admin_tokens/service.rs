@@ -4,9 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::factor::email_code;
-use postern_core::model::{
-    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, Permission, Secret, SessionContext,
-};
+use postern_core::model::{AdminToken, AdminTokenId, AdminTokenValue, FactorId, Permission, Secret, SessionContext};
 use postern_identity::accounts::checked_name;
 use postern_identity::audit::{Action, AuditValue};
 use postern_identity::email::AccountChange;
@@ -46,7 +44,7 @@ pub struct AdminTokenService {
 impl Management {
     /// Returns the use cases for admin tokens.
     pub fn admin_tokens(&self) -> AdminTokenService {
-        AdminTokenService { admin: self.caller().clone(), shared: self.shared.clone() }
+        AdminTokenService { admin: self.admin.clone(), shared: self.shared.clone() }
     }
 }
 
@@ -79,7 +77,7 @@ impl AdminTokenService {
             return Err(AdminRefusal::Invalid(Field::Days).into());
         }
         let entropy = &*self.shared.backend.entropy;
-        let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
+        let value = AdminTokenValue::new(id, entropy.id(), entropy.id());
         let scopes: Vec<_> = Permission::VARIANTS.iter().copied().filter(|scope| new.scopes.contains(scope)).collect();
 
         self.admin
@@ -104,7 +102,7 @@ impl AdminTokenService {
                 edit.effects.add_values(scopes.iter().map(|scope| AuditValue::new("scopes", scope.scope())));
                 edit.effects.add_values([
                     AuditValue::new("expires_at", &expires_at.rfc3339()),
-                    AuditValue::new("id", &value.0.id.to_string()),
+                    AuditValue::new("id", &value.id().to_string()),
                 ]);
 
                 // A token outlives the session, so every role needs an assertion to create one.
@@ -121,7 +119,7 @@ impl AdminTokenService {
     /// # Errors
     ///
     /// Fails unless the admin is a session with a fresh key.
-    pub async fn revoke(&self, token: AppPasswordId) -> Result<()> {
+    pub async fn revoke(&self, token: AdminTokenId) -> Result<()> {
         let (context, _) = self.owner()?;
         let id = context.session.user;
         let revoked = self.shared.editor.update_account(id, |user, effects| {

@@ -35,7 +35,7 @@ pub struct AdmittedPerson {
     pub person: NamedPerson,
     pub address: String,
     pub status: AccountStatus,
-    pub has_waiting_key: bool,
+    pub has_waiting_passkey: bool,
     /// The level that the person's factors reach.
     pub level: u8,
     pub verdict: AccessVerdict,
@@ -172,7 +172,7 @@ impl ApplicationService {
                 person,
                 address: principal.address.normalized(),
                 status: AccountStatus::of(&found.user, now),
-                has_waiting_key: found.user.has_waiting_key(),
+                has_waiting_passkey: found.user.has_waiting_passkey(),
                 level: principal.reachable_level,
                 verdict: principal.explain_application(application, now),
             }));

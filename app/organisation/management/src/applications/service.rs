@@ -48,7 +48,7 @@ impl Management {
     /// Returns the use cases for applications.
     pub fn applications(&self) -> ApplicationService {
         ApplicationService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             accounts: self.accounts(),
             groups: self.groups(),
@@ -412,7 +412,7 @@ impl ApplicationService {
             && application.proxy().is_some()
             && !self.shared.backend.settings.origin.starts_with("https:")
         {
-            return Err(AdminRefusal::GateNeedsHttps);
+            return Err(AdminRefusal::ForwardAuthNeedsHttps);
         }
         // Otherwise an admin could make the portal post to a service that trusts this machine.
         let new_uri = logout_uri(application).filter(|uri| Some(*uri) != current.and_then(logout_uri));

@@ -41,7 +41,7 @@ pub(super) struct Applier {
 impl Management {
     pub(super) fn applier(&self) -> Applier {
         Applier {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             accounts: self.accounts(),
             invitations: self.invitations(),

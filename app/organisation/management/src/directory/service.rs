@@ -46,7 +46,7 @@ impl Management {
     /// Returns the use cases for the directory.
     pub fn directory(&self) -> DirectoryService {
         DirectoryService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             shared: self.shared.clone(),
             sync: self.sync.clone(),

@@ -10,7 +10,7 @@ use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
 use postern_core::model::{Email, EmailAddress, Session, Timestamp};
 use postern_core::port::{Mailer, Window};
 use postern_identity::accounts::address_of;
-use postern_identity::audit::{Action, AuditEvent, Subject};
+use postern_identity::audit::{Action, AuditEvent, AuditSubject};
 use postern_identity::i18n;
 
 use super::tables;
@@ -43,7 +43,7 @@ pub struct EmailService {
 impl Management {
     /// Returns the use cases for test emails and reminders.
     pub fn email(&self) -> EmailService {
-        EmailService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
+        EmailService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
@@ -74,7 +74,7 @@ impl EmailService {
         let found = self.shared.repository.find_by_address(to, now).await?;
         let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
         let to = stored_spelling.as_ref().unwrap_or(to);
-        let subject = found.as_ref().and_then(|found| Subject::new(found.id, &found.user));
+        let subject = found.as_ref().and_then(|found| AuditSubject::new(found.id, &found.user));
         self.commit_event(AuditEvent { subject, ..self.admin.event(Action::TestEmailSent).address(to) }).await?;
 
         let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);

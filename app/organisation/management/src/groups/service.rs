@@ -33,7 +33,7 @@ impl Management {
     /// Returns the use cases for groups.
     pub fn groups(&self) -> GroupService {
         GroupService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             shared: self.shared.clone(),
             sync: self.sync.clone(),

@@ -62,7 +62,7 @@ impl Management {
     /// Returns the use cases for hardware tokens.
     pub fn hardware_tokens(&self) -> HardwareTokenService {
         HardwareTokenService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             shared: self.shared.clone(),
             inventory: self.inventory.clone(),

@@ -85,7 +85,7 @@ impl Management {
     /// Returns the use cases for the overview.
     pub fn overview(&self) -> OverviewService {
         OverviewService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             shared: self.shared.clone(),
             provider: self.provider.clone(),
             inspection: self.inspection(),

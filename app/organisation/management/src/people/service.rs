@@ -20,7 +20,7 @@ impl Management {
     /// Returns the use cases for the list of people.
     pub fn people(&self) -> PeopleService {
         PeopleService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             administration: self.clone(),
             inspection: self.inspection(),
             shared: self.shared.clone(),

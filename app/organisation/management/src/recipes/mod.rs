@@ -1,7 +1,7 @@
 //! Recipes: how particular applications connect with OpenID Connect.
 //!
-//! Each is one file in `app/organisation/management/recipes`, whose format `docs/explore/write-a-recipe.md` describes. The
-//! console, the command line and the guides all show the same [`RecipeSetup`].
+//! Each is one file in `app/organisation/management/recipes`, whose format `docs/explore/write-a-recipe.md` describes.
+//! The console, the command line and the guides all show the same [`RecipeSetup`].
 //!
 //! | file | contents |
 //! |---|---|

@@ -1,7 +1,7 @@
 //! `/setup`: the first step, which asks for a name, an email address and a user name.
 
 use postern_core::model::RequestField;
-use postern_sign_in::factors::webauthn::NoScriptNote;
+use postern_sign_in::factors::passkey::NoScriptNote;
 use postern_web::ui::prelude::*;
 
 use super::SetupPages;

@@ -53,7 +53,7 @@ impl ServerState {
         };
         Ok(Self {
             is_https: site().is_https(),
-            relying_party: setup.security_keys.relying_party().id,
+            relying_party: setup.passkeys.relying_party().id,
             accounts: setup.identity.people.total().await?,
             mail,
         })

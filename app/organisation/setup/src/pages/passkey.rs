@@ -7,9 +7,9 @@ use axum::routing::post;
 use http::StatusCode;
 use http::request::Parts;
 use postern_core::engine::{Result, UseCaseError};
-use postern_core::factor::security_key::{CreationChallengeResponse, RegistrationResponse};
-use postern_core::model::KeyResponseError;
-use postern_sign_in::factors::webauthn::{CeremonyForm, NoScriptNote, ScriptNotes};
+use postern_core::factor::passkey::{CreationChallengeResponse, RegistrationResponse};
+use postern_core::model::PasskeyError;
+use postern_sign_in::factors::passkey::{CeremonyForm, NoScriptNote, ScriptNotes};
 use postern_web::session::{ActiveSession, NoSession, StartSession};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{error_reply, path};
@@ -44,7 +44,7 @@ async fn load_page(visitor: Visitor, State(SetupPages { process, setup }): State
     let signed_in_as = signed_in_as.map(|address| address.to_string());
     let origin = site().origin();
     let page = view! { <PasskeyPage server draft flash signed_in_as origin now=site().now() expires_at /> };
-    Ok(Reply::page(t!("passkey-create"), &["countdown.js", "security-key.js"], page))
+    Ok(Reply::page(t!("passkey-create"), &["countdown.js", "webauthn.js"], page))
 }
 
 fn options_url(draft: &Draft) -> String {
@@ -94,7 +94,7 @@ fn refusal_note(refusal: &Refusal, now: Timestamp) -> Option<NoteView> {
     match refusal {
         // This page needs a valid link, so the refusal was about an earlier one.
         Refusal::LinkExpired => None,
-        Refusal::BadRegistration(KeyResponseError::UserNotVerified | KeyResponseError::NotDiscoverable) => {
+        Refusal::BadRegistration(PasskeyError::UserNotVerified | PasskeyError::NotDiscoverable) => {
             Some(NoteView::refused(message!("setup-not-a-passkey")))
         }
         other => Some(describe(other, now, &SetupWording)),

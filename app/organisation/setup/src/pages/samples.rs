@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::model::KeyResponseError;
+use postern_core::model::PasskeyError;
 use postern_sign_in::factors::recovery::NewRecoveryCodes;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
@@ -52,7 +52,7 @@ fn details(samples: &mut Samples) {
 fn passkey(samples: &mut Samples) {
     let now = at();
     let expires_at = now + Duration::from_mins(27);
-    let unverified = FlashMessage::from(Refusal::BadRegistration(KeyResponseError::UserNotVerified));
+    let unverified = FlashMessage::from(Refusal::BadRegistration(PasskeyError::UserNotVerified));
     for (name, flash, signed_in_as) in [
         ("setup-passkey", FlashMessage::default(), None),
         ("setup-passkey-unverified", unverified, Some("grace@example.org".to_owned())),

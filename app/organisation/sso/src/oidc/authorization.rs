@@ -23,7 +23,7 @@ use super::repository::GrantRepository;
 use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
 use super::tables;
 use super::token::{Hash, Token, TokenKind};
-use crate::gate::{self, CookieState, GateRefusal, check_session, principal_of};
+use crate::forward_auth::{self, CookieState, ForwardAuthRefusal, check_session, principal_of};
 
 /// How many authorization codes a browser gets. Any site can make it ask for one, and each is a write.
 const CODES_PER_DEVICE: Window = Window::new(100, Duration::from_mins(5));
@@ -80,7 +80,7 @@ impl Provider {
     /// the session, and `requested_at` is when the request first arrived.
     ///
     /// # Errors
-    /// The [`GateRefusal`] that says what the session lacks.
+    /// The [`ForwardAuthRefusal`] that says what the session lacks.
     pub async fn authorize(
         &self,
         context: &SessionContext,
@@ -88,14 +88,14 @@ impl Provider {
         application: &OpenIdApplication,
         request: &AuthorizationRequest,
         requested_at: Timestamp,
-    ) -> gate::Result<Authorization> {
+    ) -> forward_auth::Result<Authorization> {
         let signed_out = |error: postern_core::engine::UseCaseError| {
-            error.map_refusal(|_| GateRefusal::SignIn(CookieState::Invalid))
+            error.map_refusal(|_| ForwardAuthRefusal::SignIn(CookieState::Invalid))
         };
         let user = state.user();
         let session = &context.session;
         let (Some(account), Some(origin)) = (state.account(), user.session_origin(session.handle)) else {
-            return Err(GateRefusal::SignIn(CookieState::Invalid).into());
+            return Err(ForwardAuthRefusal::SignIn(CookieState::Invalid).into());
         };
 
         // The requirement and the account's groups must be of one moment, because a group can be renamed.
@@ -113,7 +113,7 @@ impl Provider {
         let authentication = authenticate(state, &principal, &requirement, request, requested_at);
         // The request may ask for more than the application does, which says nothing about the account.
         if authentication.is_err()
-            && let Err(gate::UseCaseError::Refused(refusal)) =
+            && let Err(forward_auth::UseCaseError::Refused(refusal)) =
                 check_session(&requirement, &principal, state, state.level, state.now)
             && refusal.is_final_for(&principal)
         {
@@ -159,7 +159,7 @@ impl Provider {
             session: session.handle,
             session_started_at: origin.at,
             epoch: account.sign_in_epoch,
-            trust_epoch: origin.is_remembered.then_some(account.organisation.trust_epoch),
+            trust_epoch: origin.is_trusted_browser.then_some(account.organisation.trust_epoch),
             // The redirect URI was checked against `application`, which may be older than `current`.
             application_epoch: application.epoch(),
             requested_uri: Some(request.redirect_uri.clone()),
@@ -222,13 +222,13 @@ fn authenticate(
     minimum: &Requirement,
     request: &AuthorizationRequest,
     requested_at: Timestamp,
-) -> gate::Result<Authentication> {
+) -> forward_auth::Result<Authentication> {
     // `max_age` counts back from the request, or `max_age=0` could never be met. The time that the sign-in takes is
     // added only up to the age at which any proof stops being fresh.
     let waited = requested_at.until(state.now);
     let max_age = request.max_age.map(|age| age.saturating_add(waited).min(age.max(MAX_PROOF_AGE)));
     let max_age = [max_age, minimum.max_age].into_iter().flatten().min();
-    let check = |level: u8| -> gate::Result<Authentication> {
+    let check = |level: u8| -> forward_auth::Result<Authentication> {
         let requirement = Requirement { level: level.max(minimum.level), max_age, ..minimum.clone() };
         check_session(&requirement, principal, state, state.level, state.now)?;
         Ok(Authentication::new(state, level, requirement.level)?)

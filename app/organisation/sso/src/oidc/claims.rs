@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use postern_applications::{Catalog, Scope, Scopes};
 use postern_core::engine::InternalError;
-use postern_core::factor::{email_code, security_key};
+use postern_core::factor::{email_code, passkey};
 use postern_core::model::{FactorId, FactorLevel, Proof, Timestamp, User, UserId};
 use postern_core::rules::level::Level;
 use postern_identity::accounts::address_of;
@@ -81,10 +81,10 @@ impl Authentication {
         let proofs = user.proofs(state.session.handle);
 
         for proof in proofs {
-            let key = user.factor(proof.factor).filter(|factor| factor.kind == security_key::KIND);
-            match key.map(|key| security_key::State::read(&key.state)).transpose()? {
+            let key = user.factor(proof.factor).filter(|factor| factor.kind == passkey::KIND);
+            match key.map(|key| passkey::State::read(&key.state)).transpose()? {
                 // A phisher can add a key that is not approved, so applications must not take it for one.
-                Some(_) if proof.level < FactorLevel::Key => {}
+                Some(_) if proof.level < FactorLevel::Passkey => {}
                 Some(key) => methods.push(if key.backup_eligible { "swk" } else { "hwk" }),
                 None => methods.push("otp"),
             }

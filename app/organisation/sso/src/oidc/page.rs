@@ -27,7 +27,7 @@ use super::grant::{TOKEN_LIFETIME, max_lifetime};
 use super::path::AUTHORIZE;
 use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
-use crate::gate::{self, CookieState, GateRefusal, RefusalPage, RefusedUser};
+use crate::forward_auth::{self, CookieState, ForwardAuthRefusal, RefusalPage, RefusedUser};
 
 /// How long an application is expected to wait for the response. After that it has probably forgotten its `state`.
 const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
@@ -99,7 +99,7 @@ async fn switch_account() -> UiResult {
 /// The parameters come from the encrypted return address, so the browser cannot have changed them. A confirmation is
 /// never kept there, because the program that sent the request could then make one for itself.
 async fn resume(visitor: &Visitor, provider: &Provider, confirmed_scopes: Option<Scopes>) -> UiResult {
-    let Some(pending) = pending_authorization() else { return Ok(gate::expired_link(&site())) };
+    let Some(pending) = pending_authorization() else { return Ok(forward_auth::expired_link(&site())) };
     handle(visitor, provider, &Parameters::parse(pending.query.as_bytes()), Some(pending), confirmed_scopes).await
 }
 
@@ -180,7 +180,7 @@ impl Flow<'_> {
             }
             self.provider.authorize(context, &state, self.application, authorization, self.requested_at).await
         } else {
-            Err(GateRefusal::SignIn(CookieState::Invalid).into())
+            Err(ForwardAuthRefusal::SignIn(CookieState::Invalid).into())
         };
 
         let refusal = match authorized {
@@ -191,11 +191,13 @@ impl Flow<'_> {
         };
 
         let error = match refusal {
-            GateRefusal::Session(Shortfall::Fresh(_)) if authorization.is_native() => {
+            ForwardAuthRefusal::Session(Shortfall::Fresh(_)) if authorization.is_native() => {
                 ConsentRequired.because(NEEDS_CONFIRMATION)
             }
-            GateRefusal::SignIn(_) => LoginRequired.because("nobody is signed in"),
-            GateRefusal::Session(Shortfall::Fresh(_)) => LoginRequired.because("the last authentication is too old"),
+            ForwardAuthRefusal::SignIn(_) => LoginRequired.because("nobody is signed in"),
+            ForwardAuthRefusal::Session(Shortfall::Fresh(_)) => {
+                LoginRequired.because("the last authentication is too old")
+            }
             _ if refusal.is_resolvable() => InteractionRequired.because("the session needs another factor"),
             _ => AccessDenied.because("the account may not use this application"),
         };
@@ -205,7 +207,7 @@ impl Flow<'_> {
     async fn claim_level_prompt(&self, state: &SessionState) -> bool {
         let catalog = self.provider.registry.last_known();
         self.application.upcoming_level.is_some()
-            && gate::claim_level_prompt(&self.provider.identity.backend, &catalog, state, |it| {
+            && forward_auth::claim_level_prompt(&self.provider.identity.backend, &catalog, state, |it| {
                 it.id == self.application.id
             })
             .await
@@ -255,11 +257,11 @@ impl Flow<'_> {
     }
 
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
-    async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
+    async fn interact(&self, parameters: &Parameters, refusal: ForwardAuthRefusal) -> UiResult {
         let site = &self.visitor.site;
         // Either the account has been selected, or the sign-in will select it.
         let address = self.set_return_address(parameters, true)?;
-        if let GateRefusal::SignIn(_) = refusal {
+        if let ForwardAuthRefusal::SignIn(_) = refusal {
             return Ok(Reply::redirect(Page::SIGN_IN));
         }
         let state = self.visitor.state().await?;

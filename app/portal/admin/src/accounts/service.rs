@@ -6,7 +6,7 @@ use std::sync::Arc;
 use postern_applications::lockout;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{email_code, security_key};
+use postern_core::factor::{email_code, passkey};
 use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::{
     AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, EventKind, EventSource, FactorId, FactorRecord,
@@ -68,7 +68,7 @@ impl Administration {
     /// Returns the use cases for changes to accounts.
     pub fn accounts(&self) -> AccountService {
         AccountService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             invitations: self.invitations(),
             shared: self.shared.clone(),
@@ -83,13 +83,13 @@ impl AccountService {
     ///
     /// `TooManyUnlocks`, unless the admin has `accounts:manage`.
     /// Also fails if the account is not found, or the admin may not change it.
-    pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.targets.find_for(AccountAction::Unblock, account).await?;
-        self.targets.update_account(found.id, |edit| self.unlock(edit)).await?;
+    pub async fn unlock(&self, account: AccountRef<'_>) -> Result<()> {
+        let found = self.targets.find_for(AccountAction::Unlock, account).await?;
+        self.targets.update_account(found.id, |edit| self.stage_unlock(edit)).await?;
         Ok(self.reset_email_code_failures(&found.user).await?)
     }
 
-    fn unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
+    fn stage_unlock(&self, edit: &mut UserEdit<'_>) -> Result<Change> {
         // Only an administrator can unlock an account more often than the help desk, and her cookie alone is not
         // enough.
         let is_administrator = self.admin.has(ManageAccounts);
@@ -128,7 +128,7 @@ impl AccountService {
                 let user = &mut edit.user;
                 assurance::revoke_factors(user, None, |factor| factor.kind != email_code::KIND);
                 assurance::revoke_access(user, None);
-                account_mut(user)?.forget_devices();
+                account_mut(user)?.forget_browsers();
                 Ok(self.targets.notified_change(AccountChange::FactorsReset))
             })
             .await
@@ -161,24 +161,24 @@ impl AccountService {
     ///
     /// `UnknownApprovalCode`, `OwnAccount` for the admin's own, or a step-up for an account with a role.
     /// Also fails if the account is not found, or the admin may not change it.
-    pub async fn approve_key(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
+    pub async fn approve_passkey(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
         self.targets
             .update_account(self.targets.find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
-                Ok(self.targets.notified_change(self.confirm_key(edit, approval_code)?))
+                Ok(self.targets.notified_change(self.stage_approval(edit, approval_code)?))
             })
             .await
     }
 
-    /// Approves the key with this approval code, and confirms it for the account's role if it has one.
-    pub fn confirm_key(&self, edit: &mut UserEdit<'_>, approval_code: &str) -> Result<AccountChange> {
+    /// Approves the passkey with this approval code, and makes it a console passkey if the account has a role.
+    pub fn stage_approval(&self, edit: &mut UserEdit<'_>, approval_code: &str) -> Result<AccountChange> {
         let UserEdit { id, user, effects, .. } = edit;
 
-        let key = security_key::find_by_approval_code(user.all_factors(), approval_code);
+        let key = passkey::find_by_approval_code(user.all_factors(), approval_code);
         let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
 
-        let was_approved = assurance::is_approved_key(user, key.id);
-        assurance::revive_key(user, key.id, self.shared.backend.now());
-        assurance::approve_key(user, key.id, self.shared.backend.now());
+        let was_approved = assurance::is_approved_passkey(user, key.id);
+        assurance::revive_passkey(user, key.id, self.shared.backend.now());
+        assurance::approve_passkey(user, key.id, self.shared.backend.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
         if let Some(grant) = &mut account_mut(user)?.organisation.role {
             grant.console_passkeys.retain(|id| others.contains(id));

@@ -33,7 +33,7 @@ pub struct ApiKeyService {
 impl Administration {
     /// Returns the use cases for the keys of the MFA API.
     pub fn api_keys(&self) -> ApiKeyService {
-        ApiKeyService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
+        ApiKeyService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
@@ -205,9 +205,9 @@ impl ApiKeyService {
 
                 // An account can still reserve an address that it has forgotten, and whose keys it has thereby lost.
                 let history = account_mut(&mut edit.user)?.address_history();
-                let is_remembered =
+                let is_trusted_browser =
                     api_key.is_owned_by(&address) || history.iter().any(|former| api_key.is_owned_by(former));
-                if is_remembered && self.shared.repository.address_owner(tx, &api_key.address).await? == Some(id) {
+                if is_trusted_browser && self.shared.repository.address_owner(tx, &api_key.address).await? == Some(id) {
                     return Err(AdminRefusal::SameOwner.into());
                 }
 

@@ -105,7 +105,7 @@ impl Administration {
     /// Returns the use cases for the audit log.
     pub fn audit(&self) -> AuditService {
         AuditService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             shared: self.shared.clone(),
             time_zone: self.shared.backend.settings.time_zone.clone(),

@@ -43,7 +43,7 @@ pub struct Person {
     /// Whether the enrolment window has closed before the person added the second factor that the portal requires.
     pub has_missed_enrolment: bool,
     /// Whether this is the admin's own account.
-    pub is_caller: bool,
+    pub is_own_account: bool,
 }
 
 impl DiagnosisService {
@@ -94,7 +94,7 @@ impl DiagnosisService {
             permissions_to_enable: permissions_to_enable(&self.shared.backend, &catalog, found.id, user),
             requires_second_factor: assurance::requires_second_factor(user),
             has_missed_enrolment: self.shared.policy.has_missed_enrolment(user, now),
-            is_caller: self.admin.actor().id == Some(found.id),
+            is_own_account: self.admin.actor().id == Some(found.id),
         })
     }
 }

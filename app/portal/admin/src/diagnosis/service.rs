@@ -11,7 +11,7 @@ use postern_applications::AccessVerdict;
 use postern_applications::lockout;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::security_key::{self, RelyingParty};
+use postern_core::factor::passkey::{self, RelyingParty};
 use postern_core::factor::{Factors, email_code, is_second_factor, recovery_codes};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::Target;
@@ -63,7 +63,7 @@ impl Administration {
     /// Returns the use cases for diagnosing sign-ins.
     pub fn diagnosis(&self) -> DiagnosisService {
         DiagnosisService {
-            admin: self.caller().clone(),
+            admin: self.admin.clone(),
             targets: self.targets(),
             inspection: self.inspection(),
             shared: self.shared.clone(),
@@ -220,9 +220,9 @@ impl DiagnosisService {
             reasons.push(Reason::RecoveryLinkIssued { until });
         }
 
-        let lacks_first_key = assurance::required_level(user) < FactorLevel::Key && !user.has_waiting_key();
-        let needs_approval =
-            !methods.is_empty() && self.shared.policy.new_key_needs_approval(found.id, user, self.shared.backend.now());
+        let lacks_first_key = assurance::required_level(user) < FactorLevel::Passkey && !user.has_waiting_passkey();
+        let needs_approval = !methods.is_empty()
+            && self.shared.policy.new_passkey_needs_approval(found.id, user, self.shared.backend.now());
         let others = [
             (self.was_key_refused_as_clone(found).await?, Reason::KeyCloned),
             (user.suspended().next().is_some(), Reason::FactorsSuspended),
@@ -265,8 +265,8 @@ impl DiagnosisService {
             WorkingFactors::of(user, &self.shared.factors, &relying_party.id, reasons);
         if records.is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
-        } else if (assurance::required_level(user) == FactorLevel::Key || user.has_waiting_key())
-            && !records.iter().any(|record| assurance::factor_level(record) == FactorLevel::Key)
+        } else if (assurance::required_level(user) == FactorLevel::Passkey || user.has_waiting_passkey())
+            && !records.iter().any(|record| assurance::factor_level(record) == FactorLevel::Passkey)
         {
             reasons.push(Reason::ApprovedKeyNeeded);
         }
@@ -306,7 +306,7 @@ impl DiagnosisService {
 
     /// Returns whether a key was refused for its signature counter, and no key was added or accepted since.
     async fn was_key_refused_as_clone(&self, found: &FoundAccount) -> Result<bool, InternalError> {
-        let keys = found.user.factors.iter().filter(|record| record.kind == security_key::KIND);
+        let keys = found.user.factors.iter().filter(|record| record.kind == passkey::KIND);
         let Some(last_use) = keys.map(|key| key.last_used_at.unwrap_or(key.added_at)).max() else { return Ok(false) };
         let events = self.shared.activity.list(found.id, self.shared.backend.now()).await?;
         Ok(events.iter().any(|event| event.kind == EventKind::Cloned && event.at > last_use))
@@ -331,7 +331,7 @@ impl DiagnosisService {
 
         let mut works_in_returning_browser = false;
         let mut limited_until = None;
-        for device in account.map(Account::known_devices).unwrap_or_default() {
+        for device in account.map(Account::known_browsers).unwrap_or_default() {
             let (_, key, window) = self.shared.emails.device_limit(address, *device);
             let until = self.shared.backend.limited_until(&key, &window, now).await?;
             works_in_returning_browser |= until.is_none();
@@ -420,7 +420,7 @@ impl<'u> WorkingFactors<'u> {
 
         // Verification reads all factors of a kind.
         records.retain(|record| !damaged_kinds.contains(&&record.kind));
-        let has_second_step = damaged_kinds.iter().all(|it| [security_key::KIND, recovery_codes::KIND].contains(it));
+        let has_second_step = damaged_kinds.iter().all(|it| [passkey::KIND, recovery_codes::KIND].contains(it));
         Self { records, has_second_step }
     }
 }
@@ -429,8 +429,8 @@ impl<'u> WorkingFactors<'u> {
 fn find_defect(record: &FactorRecord, supported: &Factors, rp_id: &str) -> Option<Reason> {
     let name = record.name.clone();
     let Some(factor) = supported.get(&record.kind) else { return Some(Reason::FactorUnsupported { name }) };
-    let defect = if record.kind == security_key::KIND {
-        let key = security_key::State::read(&record.state);
+    let defect = if record.kind == passkey::KIND {
+        let key = passkey::State::read(&record.state);
         key.map(|key| (key.rp_id != rp_id).then(|| Reason::KeyForOtherHost { name: name.clone(), host: key.rp_id }))
     } else if record.kind == recovery_codes::KIND {
         let codes = recovery_codes::State::read(&record.state);
@@ -452,14 +452,11 @@ mod tests {
 
     #[test]
     fn corrupt_factor_is_reported_and_a_corrupt_app_also_breaks_the_second_step() {
-        let factors: [Arc<dyn Factor>; 3] = [
-            Arc::new(security_key::SecurityKey),
-            Arc::new(recovery_codes::RecoveryCodes),
-            Arc::new(totp::Totp { skew: 1 }),
-        ];
+        let factors: [Arc<dyn Factor>; 3] =
+            [Arc::new(passkey::Passkey), Arc::new(recovery_codes::RecoveryCodes), Arc::new(totp::Totp { skew: 1 })];
         let supported = Factors::new(factors);
 
-        for (kind, has_second_step) in [(security_key::KIND, true), (recovery_codes::KIND, true), (totp::KIND, false)] {
+        for (kind, has_second_step) in [(passkey::KIND, true), (recovery_codes::KIND, true), (totp::KIND, false)] {
             let state = FactorState::new(Vec::new());
             let mut user = User::default();
             user.factors.push(FactorRecord::confirmed(

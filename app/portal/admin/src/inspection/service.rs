@@ -7,7 +7,7 @@ use postern_applications::LinkView;
 use postern_applications::{Catalog, Groups};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{recovery_codes, security_key};
+use postern_core::factor::{passkey, recovery_codes};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp, User, UserId};
 use postern_core::rules::{SessionTimeouts, level};
@@ -88,7 +88,7 @@ pub struct InspectionService {
 impl Administration {
     /// Returns the use cases for listing and showing accounts.
     pub fn inspection(&self) -> InspectionService {
-        InspectionService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
+        InspectionService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 
@@ -284,17 +284,17 @@ fn factor(user: &User, record: &FactorRecord, shows_approval_code: bool) -> Resu
         id: record.id.to_string(),
         kind: record.kind.to_string(),
         name: record.name.clone(),
-        provider: security_key::State::of(record).and_then(|key| key.provider()).map(str::to_owned),
+        provider: passkey::State::of(record).and_then(|key| key.provider()).map(str::to_owned),
         added_at: record.added_at.rfc3339(),
         added_in: record.added_in.clone(),
         last_used_at: record.last_used_at.map(Timestamp::rfc3339),
         last_used_in: record.last_used_in.clone(),
         left: left.map(|codes| codes.remaining()),
-        approval_code: security_key::approval_code(record).filter(|_| shows_approval_code),
+        approval_code: passkey::approval_code(record).filter(|_| shows_approval_code),
         needs_approval: record.provenance.needs_approval,
         confirmed_for_role: user.role().is_some_and(|grant| grant.is_confirmed(record.id)),
         suspended: user.factor(record.id).is_none(),
-        opens_vault: security_key::opens_vault(record),
+        opens_vault: passkey::opens_vault(record),
     })
 }
 
@@ -328,8 +328,7 @@ mod tests {
     fn corrupt_key_is_listed_without_provider() {
         let id = [1; 16].into();
         let state = FactorState::new(Vec::new());
-        let key =
-            FactorRecord::confirmed(id, security_key::KIND, "Key".to_owned(), state, postern_web::ui::samples::at());
+        let key = FactorRecord::confirmed(id, passkey::KIND, "Key".to_owned(), state, postern_web::ui::samples::at());
         let view = factor(&User::default(), &key, true).expect("a view");
         assert_eq!((view.name.as_str(), view.provider), ("Key", None));
     }

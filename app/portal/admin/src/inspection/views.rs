@@ -141,7 +141,7 @@ account_view! {
 
 impl AccountView {
     /// Returns whether a security key is waiting for approval.
-    pub fn has_waiting_key(&self) -> bool {
+    pub fn has_waiting_passkey(&self) -> bool {
         self.factors.iter().any(|factor| factor.needs_approval)
     }
 

@@ -65,7 +65,7 @@ pub struct InvitationService {
 impl Administration {
     /// Returns the use cases for invitations.
     pub fn invitations(&self) -> InvitationService {
-        InvitationService { admin: self.caller().clone(), targets: self.targets(), shared: self.shared.clone() }
+        InvitationService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
     }
 }
 

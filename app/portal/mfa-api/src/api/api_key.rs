@@ -14,7 +14,7 @@ use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 
 use super::shared::{API_KEY, API_SECRET};
 use crate::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, MfaApiRoute};
-use crate::records::Caller;
+use crate::records::AuthenticatedKey;
 use crate::rotation::Initiator;
 use crate::service::{ApiCredentials, MfaApi};
 use crate::transfer::Rotation;
@@ -96,14 +96,14 @@ async fn request_key(
     State(mfa_api): State<MfaApi>,
     Extension(network): Extension<Network>,
     _: GatewayRequest,
-    caller: Option<Caller>,
+    authenticated: Option<AuthenticatedKey>,
     creator: Creator,
     Json(AskApiKey { email }): Json<AskApiKey>,
 ) -> ApiResult<Response> {
-    if let Some(caller) = caller
-        && email.parse().is_ok_and(|address| caller.api_key.vouches_for(&address))
+    if let Some(authenticated) = authenticated
+        && email.parse().is_ok_and(|address| authenticated.api_key.vouches_for(&address))
     {
-        let api_key = mfa_api.create_key(network, &caller.api_key.address).await?;
+        let api_key = mfa_api.create_key(network, &authenticated.api_key.address).await?;
         let api_key_value = api_key.key.to_string();
         let created_at = api_key.requested_at.rfc3339();
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
@@ -173,11 +173,11 @@ async fn activate(
     State(mfa_api): State<MfaApi>,
     Extension(network): Extension<Network>,
     _: GatewayRequest,
-    caller: Option<Caller>,
+    authenticated: Option<AuthenticatedKey>,
     Json(ActivateApiKey { email, api_key }): Json<ActivateApiKey>,
 ) -> ApiResult<Json<Activated>> {
     let secret = mfa_api.activate(network, &email, &api_key).await?;
-    let details = match caller {
+    let details = match authenticated {
         Some(_) => {
             // The API key is already activated, and this response is the only chance to return its secret. So ignore
             // store errors here.
@@ -369,8 +369,8 @@ fn throttled_status_schema() -> Object {
     security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The options.", body = Options), ErrorResponses<MfaApiRoute>),
 )]
-async fn options(caller: Caller) -> Json<Options> {
-    Json(caller.api_key.options.into())
+async fn options(authenticated: AuthenticatedKey) -> Json<Options> {
+    Json(authenticated.api_key.options.into())
 }
 
 /// Change the options of an API key
@@ -389,7 +389,7 @@ async fn options(caller: Caller) -> Json<Options> {
 )]
 async fn change_options(
     State(mfa_api): State<MfaApi>,
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     Json(ChangeOptions { throttled_status, enrolment_hours }): Json<ChangeOptions>,
 ) -> ApiResult<Json<Options>> {
     if throttled_status.is_some_and(|status| !matches!(status, 401 | 429)) {
@@ -402,6 +402,6 @@ async fn change_options(
         options.refuses_with_401 = throttled_status.map_or(options.refuses_with_401, |status| status == 401);
         options.enrolment_hours = enrolment_hours.unwrap_or(options.enrolment_hours);
     };
-    let options = mfa_api.change_options(&caller.api_key.key, change).await?;
+    let options = mfa_api.change_options(&authenticated.api_key.key, change).await?;
     Ok(Json(options.into()))
 }

@@ -12,7 +12,7 @@ use super::shared::{Code, VALID, Valid, client_network, uuid};
 use crate::email_codes::Recipient;
 use crate::error::MfaApiRefusal;
 use crate::problems::{EmailCodeRequest, EmailCodeVerdict, EmailDeliveryQuery, MfaApiRoute, OutboxQuery};
-use crate::records::Caller;
+use crate::records::AuthenticatedKey;
 use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
@@ -86,7 +86,7 @@ struct ClientEmailCode {
 )]
 async fn send(
     State(mfa_api): State<MfaApi>,
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     Json(body): Json<SendClientEmailCode>,
 ) -> ApiResult<Json<ClientEmailCode>> {
     let id = match &body.uuid {
@@ -94,7 +94,7 @@ async fn send(
         None => mfa_api.identity.backend.entropy.id(),
     };
     let address = body.email.parse().map_err(|error| {
-        caller.log(&KIND, Some(&id), "refused", Some(&Refusal::NotAnAddress(error).into()));
+        authenticated.log(&KIND, Some(&id), "refused", Some(&Refusal::NotAnAddress(error).into()));
         not_an_address(error)
     })?;
     let recipient = Recipient {
@@ -104,7 +104,7 @@ async fn send(
         is_known_browser: body.known_browser.unwrap_or_default(),
     };
 
-    let pending = mfa_api.send_email_code(&caller, &id, &recipient).await?;
+    let pending = mfa_api.send_email_code(&authenticated, &id, &recipient).await?;
     Ok(Json(ClientEmailCode { uuid: id.to_string(), digits: pending.digits, expires_at: pending.expires_at.rfc3339() }))
 }
 
@@ -148,12 +148,12 @@ struct ValidEmailCode {
     ),
 )]
 async fn validate(
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     Path(path): Path<CodePath>,
     Json(body): Json<Code>,
 ) -> ApiResult<Json<ValidEmailCode>> {
     let id = path.uuid.parse().map_err(|_| MfaApiRefusal::UnknownCode)?;
-    let address = caller.validate_email_code(&id, &body.parse(&caller, &KIND, &id)?).await?;
+    let address = authenticated.validate_email_code(&id, &body.parse(&authenticated, &KIND, &id)?).await?;
 
     let Valid { message, status } = VALID;
     Ok(Json(ValidEmailCode { message, status, email: address.to_punycode() }))
@@ -188,9 +188,9 @@ struct ClientEmailDelivery {
         ErrorResponses<(MfaApiRoute, EmailDeliveryQuery)>,
     ),
 )]
-async fn delivery(caller: Caller, Path(path): Path<CodePath>) -> ApiResult<Json<ClientEmailDelivery>> {
+async fn delivery(authenticated: AuthenticatedKey, Path(path): Path<CodePath>) -> ApiResult<Json<ClientEmailDelivery>> {
     let id = path.uuid.parse().map_err(|_| MfaApiRefusal::UnknownEmail)?;
-    let ServiceDelivery { status, smtp_status, .. } = caller.email_delivery(&id).await?;
+    let ServiceDelivery { status, smtp_status, .. } = authenticated.email_delivery(&id).await?;
     Ok(Json(ClientEmailDelivery { delivery: status, smtp_status }))
 }
 
@@ -234,13 +234,16 @@ struct ClientOutboxEmail {
         ErrorResponses<(MfaApiRoute, BoundedInput, OutboxQuery)>,
     ),
 )]
-async fn outbox(caller: Caller, query: Result<Query<OutboxParams>, QueryRejection>) -> ApiResult<Json<ClientOutbox>> {
+async fn outbox(
+    authenticated: AuthenticatedKey,
+    query: Result<Query<OutboxParams>, QueryRejection>,
+) -> ApiResult<Json<ClientOutbox>> {
     let Query(OutboxParams { email }) = query.map_err(|_| Problem::invalid("email", "in the query exactly once"))?;
     // A `+` that the caller did not percent-encode, as in `ada+test@example.org`, arrives as a space.
     let address = email.replace(' ', "+").parse().map_err(not_an_address)?;
 
     let entries =
-        caller.outbox(&address).await?.ok_or_else(|| Problem::new(NOT_FOUND, "Only a demo has an outbox."))?;
+        authenticated.outbox(&address).await?.ok_or_else(|| Problem::new(NOT_FOUND, "Only a demo has an outbox."))?;
     let emails =
         entries.iter().map(|it| ClientOutboxEmail { uuid: it.uuid.to_string(), code: it.code.expose().clone() });
     Ok(Json(ClientOutbox { emails: emails.collect() }))

@@ -7,13 +7,13 @@ use postern_web::api::header::text;
 use postern_web::api::prelude::*;
 
 use crate::error::Result;
-use crate::records::Caller;
+use crate::records::AuthenticatedKey;
 use crate::service::MfaApi;
 
 pub const API_KEY: &str = "x-mfa-apikey";
 pub const API_SECRET: &str = "x-mfa-apisecret";
 
-impl FromRequestParts<MfaApi> for Caller {
+impl FromRequestParts<MfaApi> for AuthenticatedKey {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, mfa_api: &MfaApi) -> ApiResult<Self> {
@@ -24,7 +24,7 @@ impl FromRequestParts<MfaApi> for Caller {
 }
 
 /// Authenticates the calling service if the request has an API key header, and otherwise extracts `None`.
-impl OptionalFromRequestParts<MfaApi> for Caller {
+impl OptionalFromRequestParts<MfaApi> for AuthenticatedKey {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, mfa_api: &MfaApi) -> ApiResult<Option<Self>> {
@@ -76,8 +76,8 @@ pub struct Code {
 
 impl Code {
     /// Parses the code. Logs a rejection, so that an administrator can find out why the user could not sign in.
-    pub fn parse(&self, caller: &Caller, factor: &FactorKind, id: &SubjectId) -> Result<model::Code> {
-        caller.log_refusal(factor, Some(id), self.code.parse().map_err(Into::into))
+    pub fn parse(&self, authenticated: &AuthenticatedKey, factor: &FactorKind, id: &SubjectId) -> Result<model::Code> {
+        authenticated.log_refusal(factor, Some(id), self.code.parse().map_err(Into::into))
     }
 }
 

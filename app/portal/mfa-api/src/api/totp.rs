@@ -9,7 +9,7 @@ use postern_web::api::prelude::*;
 use super::shared::{Code, UserPath, VALID, Valid, user_id};
 use crate::factors::TotpEnrolment;
 use crate::problems::{self, CodeVerdict, MfaApiAttempt, MfaApiRoute};
-use crate::records::Caller;
+use crate::records::AuthenticatedKey;
 use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
@@ -22,7 +22,7 @@ const TAG: Tag = Tag {
 
 pub fn routes() -> ApiRouter<MfaApi> {
     let routes =
-        routes!(begin).merge(routes!(validate)).merge(routes!(remove)).merge(routes!(unblock)).merge(routes!(waiting));
+        routes!(begin).merge(routes!(validate)).merge(routes!(remove)).merge(routes!(unlock)).merge(routes!(waiting));
     ApiRouter::tagged(TAG, routes)
 }
 
@@ -103,12 +103,13 @@ struct ClientTotp {
     ),
 )]
 async fn begin(
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     Json(BeginClientTotp { issuer, label, algorithm, digits, period, secret }): Json<BeginClientTotp>,
 ) -> ApiResult<Json<ClientTotp>> {
     reject_secret(secret)?;
     let setting = Setting::validate_with(algorithm.as_deref(), digits, (RequestField::Period, period))?;
-    let TotpEnrolment { id, provisioning } = caller.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
+    let TotpEnrolment { id, provisioning } =
+        authenticated.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
     let png = BASE64.encode(provisioning.qr_png().expose());
     Ok(Json(ClientTotp {
         uuid: id.to_string(),
@@ -135,11 +136,15 @@ async fn begin(
         ErrorResponses<(MfaApiRoute, StateChange, JsonBody, CodeInput, CodeVerdict, EnrolledFactor, MfaApiAttempt)>,
     ),
 )]
-async fn validate(caller: Caller, Path(path): Path<UserPath>, Json(body): Json<Code>) -> ApiResult<Json<Valid>> {
+async fn validate(
+    authenticated: AuthenticatedKey,
+    Path(path): Path<UserPath>,
+    Json(body): Json<Code>,
+) -> ApiResult<Json<Valid>> {
     let id = user_id(&path.uuid)?;
-    let verified = async { caller.verify_totp(&id, &body.parse(&caller, &KIND, &id)?).await };
+    let verified = async { authenticated.verify_totp(&id, &body.parse(&authenticated, &KIND, &id)?).await };
     verified.await.map_err(Problem::from).map_err(|problem| {
-        if caller.api_key.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
+        if authenticated.api_key.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
     })?;
     Ok(Json(VALID))
 }
@@ -176,8 +181,8 @@ struct ClientWait {
     security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<MfaApiRoute>),
 )]
-async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
-    let users = caller.throttled_users().await?.into_iter().map(|(id, state)| ClientWait {
+async fn waiting(authenticated: AuthenticatedKey) -> ApiResult<Json<Waiting>> {
+    let users = authenticated.throttled_users().await?.into_iter().map(|(id, state)| ClientWait {
         uuid: id.to_string(),
         wrong_codes: state.count,
         waits_until: state.not_before.rfc3339(),
@@ -196,8 +201,8 @@ async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
     params(UserPath),
     responses((status = NO_CONTENT, description = "The count is reset."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
-async fn unblock(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
-    caller.unblock_totp(&user_id(&path.uuid)?).await?;
+async fn unlock(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
+    authenticated.unlock_totp(&user_id(&path.uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -212,7 +217,7 @@ async fn unblock(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<Status
     params(UserPath),
     responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
-async fn remove(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
-    caller.remove_totp(&user_id(&path.uuid)?).await?;
+async fn remove(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
+    authenticated.remove_totp(&user_id(&path.uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

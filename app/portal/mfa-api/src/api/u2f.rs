@@ -1,14 +1,14 @@
 //! Legacy FIDO U2F endpoints of the MFA API.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::factor::security_key::u2f::{AppId, RawRegisterResponse, RawSignResponse, VERSION};
-use postern_core::model::{KeyResponseError, Refusal};
+use postern_core::factor::passkey::u2f::{AppId, RawRegisterResponse, RawSignResponse, VERSION};
+use postern_core::model::{PasskeyError, Refusal};
 use postern_web::api::prelude::*;
 
 use super::shared::{UserPath, VALID, Valid, user_id};
 use crate::error::{MfaApiRefusal, UseCaseError};
 use crate::problems::{self, MfaApiRoute, U2fKeyAssertion, U2fKeyRegistration};
-use crate::records::Caller;
+use crate::records::AuthenticatedKey;
 use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
@@ -75,10 +75,13 @@ struct RegisterRequest {
         ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput)>,
     ),
 )]
-async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> ApiResult<Json<U2fChallenge>> {
+async fn begin(
+    authenticated: AuthenticatedKey,
+    Json(BeginU2f { app_id }): Json<BeginU2f>,
+) -> ApiResult<Json<U2fChallenge>> {
     let app_id =
         app_id.parse::<AppId>().map_err(|error| Problem::new(problem_kind::BAD_SETTING, format!("{error}.")))?;
-    let (id, ceremony) = caller.begin_u2f(app_id).await?;
+    let (id, ceremony) = authenticated.begin_u2f(app_id).await?;
     let challenge = RegisterRequest {
         version: VERSION,
         app_id: ceremony.app_id.as_str().to_owned(),
@@ -104,11 +107,11 @@ async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> Api
     ),
 )]
 async fn finish(
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     Path(path): Path<UserPath>,
     Json(U2fRegistration { sign_result }): Json<U2fRegistration>,
 ) -> ApiResult<StatusCode> {
-    caller.finish_u2f(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
+    authenticated.finish_u2f(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -142,9 +145,9 @@ struct SignRequest {
         ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
     ),
 )]
-async fn begin_auth(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<Json<SignRequest>> {
+async fn begin_auth(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<Json<SignRequest>> {
     let id = user_id(&path.uuid)?;
-    let (key_handle, ceremony) = caller.begin_u2f_sign(&id).await?;
+    let (key_handle, ceremony) = authenticated.begin_u2f_sign(&id).await?;
     Ok(Json(SignRequest {
         uuid: id.to_string(),
         version: VERSION,
@@ -170,11 +173,11 @@ async fn begin_auth(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<Jso
     ),
 )]
 async fn finish_auth(
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     Path(path): Path<UserPath>,
     Json(U2fSignature { sign_result }): Json<U2fSignature>,
 ) -> ApiResult<Json<Valid>> {
-    caller.finish_u2f_sign(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
+    authenticated.finish_u2f_sign(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(Json(VALID))
 }
 
@@ -189,8 +192,8 @@ async fn finish_auth(
     params(UserPath),
     responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
-async fn remove(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
-    caller.remove_u2f(&user_id(&path.uuid)?).await?;
+async fn remove(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
+    authenticated.remove_u2f(&user_id(&path.uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -198,7 +201,7 @@ async fn remove(caller: Caller, Path(path): Path<UserPath>) -> ApiResult<StatusC
 fn u2f_problem(error: UseCaseError) -> Problem {
     let UseCaseError::Refused(MfaApiRefusal::Shared(refusal)) = &error else { return error.into() };
     let kind = match refusal {
-        Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != KeyResponseError::Malformed => {
+        Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != PasskeyError::Malformed => {
             problems::U2F_REFUSED
         }
         Refusal::Cloned { .. } => problems::U2F_CLONED,

@@ -3,7 +3,7 @@
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
 use postern_core::model::{SubjectId, Timestamp};
-use postern_sign_in::factors::webauthn::schemas::{PublicKeyCredentialCreationOptionsJSON, RequestOptions};
+use postern_sign_in::factors::passkey::schemas::{PublicKeyCredentialCreationOptionsJSON, RequestOptions};
 use postern_web::api::prelude::*;
 
 use super::shared::user_id;
@@ -12,10 +12,10 @@ use super::webauthn_params::{
     ClientRegistrationParams, ClientRegistrationResponse, FinishLogin, FinishRegistration, OptionalUserHeader,
     ResidentKeyHeader, UserHeader, UserVerificationHeader, user_header,
 };
-use crate::factors::{CredentialId, RegisteredKey};
+use crate::factors::{CredentialId, RegisteredPasskey};
 use crate::login::LoginParams;
 use crate::problems::MfaApiRoute;
-use crate::records::Caller;
+use crate::records::AuthenticatedKey;
 use crate::service::MfaApi;
 
 const TAG: Tag = Tag {
@@ -65,10 +65,10 @@ struct WithUuid<O> {
     ),
 )]
 async fn begin_registration(
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     BeginRegistration(params, id): BeginRegistration,
 ) -> ApiResult<Json<impl Serialize>> {
-    let (uuid, options) = caller.begin_registration(&params, id).await?;
+    let (uuid, options) = authenticated.begin_registration(&params, id).await?;
     Ok(Json(WithUuid { uuid, options }))
 }
 
@@ -96,10 +96,10 @@ struct ClientKey {
     ),
 )]
 async fn finish_registration(
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     FinishRegistration { rp, user, credential }: FinishRegistration,
 ) -> ApiResult<Json<ClientKey>> {
-    let key = caller.finish_registration(&rp, &user, &credential).await?;
+    let key = authenticated.finish_registration(&rp, &user, &credential).await?;
     Ok(Json(ClientKey { key_handle_hash: key.hash() }))
 }
 
@@ -123,8 +123,8 @@ async fn finish_registration(
         ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor)>,
     ),
 )]
-async fn begin_login(caller: Caller, params: LoginParams) -> ApiResult<impl IntoResponse> {
-    Ok(Json(caller.begin_login(&params).await?))
+async fn begin_login(authenticated: AuthenticatedKey, params: LoginParams) -> ApiResult<impl IntoResponse> {
+    Ok(Json(authenticated.begin_login(&params).await?))
 }
 
 /// The passkey that signed the assertion.
@@ -163,10 +163,10 @@ struct ClientKeyPassed {
     ),
 )]
 async fn finish_login(
-    caller: Caller,
+    authenticated: AuthenticatedKey,
     FinishLogin { rp, kind, user_verification, credential }: FinishLogin,
 ) -> ApiResult<Json<ClientKeyPassed>> {
-    let login = caller.finish_login(&rp, &kind, user_verification, &credential).await?;
+    let login = authenticated.finish_login(&rp, &kind, user_verification, &credential).await?;
 
     Ok(Json(ClientKeyPassed {
         user_uuid: login.user.to_string(),
@@ -212,8 +212,8 @@ struct ClientCredential {
     last_used_at: Option<String>,
 }
 
-impl From<RegisteredKey> for ClientCredential {
-    fn from(RegisteredKey { key, added_at, last_used_at }: RegisteredKey) -> Self {
+impl From<RegisteredPasskey> for ClientCredential {
+    fn from(RegisteredPasskey { key, added_at, last_used_at }: RegisteredPasskey) -> Self {
         Self {
             credential_id: BASE64URL_NOPAD.encode(&key.credential_id),
             key_handle_hash: CredentialId(key.credential_id).hash(),
@@ -242,8 +242,8 @@ impl From<RegisteredKey> for ClientCredential {
         ErrorResponses<(MfaApiRoute, BoundedInput, EnrolledFactor)>,
     ),
 )]
-async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<ClientCredentials>> {
-    let keys = caller.list_keys(&user_id(&user_header(&headers)?)?).await?;
+async fn list_credentials(authenticated: AuthenticatedKey, headers: HeaderMap) -> ApiResult<Json<ClientCredentials>> {
+    let keys = authenticated.list_keys(&user_id(&user_header(&headers)?)?).await?;
     Ok(Json(ClientCredentials { credentials: keys.into_iter().map(Into::into).collect() }))
 }
 
@@ -258,9 +258,9 @@ async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<
     params(UserHeader),
     responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(MfaApiRoute, StateChange, BoundedInput)>),
 )]
-async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode> {
+async fn remove_user(authenticated: AuthenticatedKey, headers: HeaderMap) -> ApiResult<StatusCode> {
     if let Ok(id) = user_header(&headers)?.parse() {
-        caller.remove_user(&id).await?;
+        authenticated.remove_user(&id).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
@@ -280,8 +280,12 @@ async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode
     ),
     responses((status = NO_CONTENT, description = "The passkey was removed."), ErrorResponses<(MfaApiRoute, StateChange, BoundedInput, EnrolledFactor)>),
 )]
-async fn remove_credential(caller: Caller, headers: HeaderMap, Path(hash): Path<String>) -> ApiResult<StatusCode> {
-    caller.remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;
+async fn remove_credential(
+    authenticated: AuthenticatedKey,
+    headers: HeaderMap,
+    Path(hash): Path<String>,
+) -> ApiResult<StatusCode> {
+    authenticated.remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

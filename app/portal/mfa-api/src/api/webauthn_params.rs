@@ -6,13 +6,13 @@
 
 use axum::extract::{FromRequest, Request};
 use http::HeaderMap;
-use postern_core::factor::security_key::{
+use postern_core::factor::passkey::{
     AuthenticationResponse, AuthenticatorSelection, Bytes, RegistrationResponse, RelyingParty, RelyingPartyError,
     Requirement,
 };
 use postern_core::model::SubjectId;
 use postern_core::model::typed_text::{NameError, display_name};
-use postern_sign_in::factors::webauthn::schemas::{AuthenticationResponseJSON, RegistrationResponseJSON};
+use postern_sign_in::factors::passkey::schemas::{AuthenticationResponseJSON, RegistrationResponseJSON};
 use postern_web::api::prelude::*;
 
 use super::shared::{not_a_uuid, user_id, uuid};

@@ -2,12 +2,12 @@
 
 use postern_core::assurance;
 use postern_core::assurance::OwnerAction;
-use postern_core::factor::security_key::{self, RegistrationResponse};
+use postern_core::factor::passkey::{self, RegistrationResponse};
 use postern_core::factor::{Factor, totp};
 use postern_core::model::FactorLevel;
 use postern_identity::hardware_tokens::HardwareTokens;
+use postern_sign_in::factors::passkey::{PasskeyLocation, create_passkey_form};
 use postern_sign_in::factors::recovery::after_setup;
-use postern_sign_in::factors::webauthn::{PasskeyLocation, create_passkey_form};
 use postern_web::ui::factor::{FactorCatalog, FactorModule};
 use postern_web::ui::path::{RETURN_PARAMETER, SIGN_OUT};
 use postern_web::ui::prelude::*;
@@ -90,16 +90,17 @@ async fn load_page(
     let catalog = catalog();
     let count = |kind: FactorKind| state.enrolled().filter(|factor| factor.kind == kind).count();
     let kinds = catalog.by_recommendation().filter(|it| it.level() >= minimum && it.can_add(count(it.kind())));
-    let tokens =
-        HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorLevel::Key && page != Page::ADD_DEVICE);
+    let tokens = HardwareTokens::unconfirmed(state.user())
+        .filter(|_| minimum < FactorLevel::Passkey && page != Page::ADD_DEVICE);
 
-    let has_key = !assurance::kinds_with_level(state.user(), FactorLevel::Key).is_empty();
+    let has_key = !assurance::kinds_with_level(state.user(), FactorLevel::Passkey).is_empty();
     // A fresh code is enough to add a key, so no step-up with an approved key will come first.
     let has_fresh_code =
         assurance::fresh_level(state.user(), state.session.handle, state.now) == Some(FactorLevel::Code);
-    let needs_approval = accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now)
-        && (has_fresh_code || !has_key)
-        && !assurance::is_recovering(state.user(), state.session.handle, state.now);
+    let needs_approval =
+        accounts.identity.policy.new_passkey_needs_approval(state.session.user, state.user(), state.now)
+            && (has_fresh_code || !has_key)
+            && !assurance::is_recovering(state.user(), state.session.handle, state.now);
 
     let card = AddFactorCard {
         page,
@@ -115,7 +116,7 @@ async fn load_page(
 
     let title = card.title();
     let view = card.view(&catalog, &me.site.origin(), state.now);
-    Ok(Reply::page(title, &["countdown.js", "security-key.js"], view))
+    Ok(Reply::page(title, &["countdown.js", "webauthn.js"], view))
 }
 
 /// Returns the reason for a page and the weakest factor that would do, or `None` if the account has what it needs.
@@ -130,7 +131,7 @@ async fn find_reason(accounts: &Accounts, state: &SessionState, page: Page) -> U
         // Prefer the application that is being opened to the one whose level starts first.
         let upcoming = levels.into_iter().min_by_key(|(name, _)| Some(name) != application.as_ref());
         return Ok(upcoming.map(|(name, upcoming)| {
-            let minimum = if upcoming.needs_key() { FactorLevel::Key } else { FactorLevel::Code };
+            let minimum = if upcoming.needs_passkey() { FactorLevel::Passkey } else { FactorLevel::Code };
             (Reason::UpcomingLevel(name, upcoming.from), minimum)
         }));
     }
@@ -139,7 +140,7 @@ async fn find_reason(accounts: &Accounts, state: &SessionState, page: Page) -> U
         return Ok(None);
     }
 
-    let minimum = if page == Page::ADD_FACTOR { FactorLevel::Code } else { FactorLevel::Key };
+    let minimum = if page == Page::ADD_FACTOR { FactorLevel::Code } else { FactorLevel::Passkey };
     let has_factor = !assurance::kinds_with_level(state.user(), minimum).is_empty();
     let reason = match application {
         _ if state.must_enrol && state.has_second_factor() => Reason::Recovery,
@@ -161,13 +162,13 @@ async fn create_passkey(answer: SecretText) -> UiResult {
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
     accounts.identity.policy.authorize(OwnerAction::AddFactor, &me.account, state.user(), state.now)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = accounts.security_keys.finish_registration(&me.account, &answer, None).await?;
+    let key = accounts.passkeys.finish_registration(&me.account, &answer, None).await?;
     after_setup(&me, &accounts.recovery_codes, key.id).await
 }
 
 impl AddFactorCard {
     fn is_for_passkey_only(&self) -> bool {
-        self.kinds == [security_key::KIND]
+        self.kinds == [passkey::KIND]
     }
 
     fn title(&self) -> String {
@@ -197,7 +198,7 @@ impl AddFactorCard {
         let location = if is_for_another_device { PasskeyLocation::AnotherDevice } else { PasskeyLocation::Any };
         let passkey =
             create_passkey_form(&self.flash, action::<CreatePasskey>(form_scope(self.page)), location, origin, now);
-        let passkey_form = self.kinds.contains(&security_key::KIND).then_some(passkey.form);
+        let passkey_form = self.kinds.contains(&passkey::KIND).then_some(passkey.form);
         let explanation = match &self.approver {
             Some(contact) => {
                 view! { <p class="panel">{t!("add-factor-needs-approval", contact = contact)}</p> }.into_any()
@@ -206,7 +207,7 @@ impl AddFactorCard {
             None => benefits(),
         };
 
-        let others = self.kinds.iter().filter(|kind| **kind != security_key::KIND).filter_map(|kind| catalog.get(kind));
+        let others = self.kinds.iter().filter(|kind| **kind != passkey::KIND).filter_map(|kind| catalog.get(kind));
         let (apps, rare): (Vec<_>, Vec<_>) = others.partition(|module| module.kind() == totp::KIND);
         let apps: Vec<_> = apps.into_iter().map(|module| begin_button(module, Kind::Outlined)).collect();
         // Somebody who was handed a token would take "Use an HOTP token" for the way to confirm it.

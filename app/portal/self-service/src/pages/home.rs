@@ -2,7 +2,7 @@
 
 use postern_applications::{AccessVerdict, ApplicationVerdict};
 use postern_core::model::FactorLevel;
-use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys};
+use postern_sign_in::factors::passkey::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys};
 use postern_web::ui::path::{NEW_RECOVERY_CODES, id_query};
 use postern_web::ui::prelude::*;
 use postern_web::ui::tools;
@@ -34,7 +34,7 @@ pub(crate) struct Home {
     /// Whether the portal was built without single sign-on, so that it can never have an application.
     pub lacks_organisation: bool,
     /// Whether the account has a key that waits for approval, so that adding another would not help.
-    pub has_waiting_key: bool,
+    pub has_waiting_passkey: bool,
     pub tools: Vec<Link>,
     pub support: Option<String>,
     pub passkeys: Option<PasskeyDetails>,
@@ -62,10 +62,10 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
         suggestion: accounts.suggestion(state, &applications).await?,
         applications,
         lacks_organisation: !site.has_organisation(),
-        has_waiting_key: state.user().has_waiting_key(),
+        has_waiting_passkey: state.user().has_waiting_passkey(),
         tools: tools(site.features(), site.walkthrough(), true),
         support: site.support.clone(),
-        passkeys: accounts.security_keys.passkey_details(state)?,
+        passkeys: accounts.passkeys.passkey_details(state)?,
     };
     let scripts = ["countdown.js", PASSKEYS_SCRIPT];
     Ok(Reply::page(home.title(), &scripts, view! { <HomePage home /> }))
@@ -82,7 +82,8 @@ async fn dismiss_suggestion() -> UiResult {
 #[component]
 pub(super) fn HomePage(home: Home) -> impl IntoView {
     let title = home.title();
-    let Home { note, suggestion, applications, lacks_organisation, has_waiting_key, tools, support, passkeys } = home;
+    let Home { note, suggestion, applications, lacks_organisation, has_waiting_passkey, tools, support, passkeys } =
+        home;
     let advice = match use_context() {
         Some(HomeGuide(render)) => Some(render()),
         None => suggestion.map(nudge),
@@ -96,7 +97,7 @@ pub(super) fn HomePage(home: Home) -> impl IntoView {
         };
         view! { <Card class="empty"><h2>{t!("applications-none")}</h2><p class="quiet">{text}</p></Card> }.into_any()
     } else {
-        let tiles = applications.into_iter().map(|application| tile(application, has_waiting_key));
+        let tiles = applications.into_iter().map(|application| tile(application, has_waiting_passkey));
         view! { <ul class="tiles">{tiles.collect_view()}</ul> }.into_any()
     };
     let tools = (!tools.is_empty()).then(|| {
@@ -133,7 +134,7 @@ fn tool(Link { label, path }: Link) -> AnyView {
 }
 
 /// Links to an application, to the page that says how to connect to it, or to one that adds what the account lacks.
-fn tile(application: ApplicationVerdict, has_waiting_key: bool) -> AnyView {
+fn tile(application: ApplicationVerdict, has_waiting_passkey: bool) -> AnyView {
     let ApplicationVerdict { id, name, description, url, uses_radius, access, .. } = application;
     let (href, icon, description) = match url {
         Some(url) if !uses_radius => (url, IconName::ArrowUpRight, description),
@@ -145,10 +146,10 @@ fn tile(application: ApplicationVerdict, has_waiting_key: bool) -> AnyView {
     };
 
     let obstacle = match access {
-        AccessVerdict::LevelTooLow { level, .. } if level < FactorLevel::Key.number() => {
+        AccessVerdict::LevelTooLow { level, .. } if level < FactorLevel::Passkey.number() => {
             Some((t!("applications-needs"), Page::ADD_FACTOR.to_string()))
         }
-        AccessVerdict::LevelTooLow { .. } if has_waiting_key => {
+        AccessVerdict::LevelTooLow { .. } if has_waiting_passkey => {
             Some((t!("applications-needs", "approval"), Page::SECURITY.to_string()))
         }
         AccessVerdict::LevelTooLow { .. } => Some((t!("applications-needs", "passkey"), Page::ADD_PASSKEY.to_string())),
@@ -196,7 +197,7 @@ fn nudge(suggestion: Suggestion) -> AnyView {
             (IconName::Token, t!("suggest-token"), t!("suggest-token", "text").into_any(), action)
         }
         Suggestion::MeetUpcomingLevel { application, upcoming } => {
-            let text = upcoming_level_text(&application, upcoming.from, upcoming.needs_key());
+            let text = upcoming_level_text(&application, upcoming.from, upcoming.needs_passkey());
             let action = link(t!("passkey-create"), Page::UPCOMING_LEVEL);
             (IconName::Key, t!("suggest-upcoming", name = application), text, action)
         }

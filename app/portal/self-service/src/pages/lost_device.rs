@@ -5,7 +5,7 @@
 
 use postern_core::assurance;
 use postern_core::assurance::OwnerAction;
-use postern_core::factor::{hotp, recovery_codes, security_key};
+use postern_core::factor::{hotp, passkey, recovery_codes};
 use postern_core::model::FactorLevel;
 use postern_identity::Device;
 use postern_identity::i18n::support_contact;
@@ -33,7 +33,7 @@ pub struct LostDevice {
     /// Whether the session has just verified an approved key.
     pub has_fresh_key: bool,
     /// Whether a key that is added now has to be approved.
-    pub new_key_needs_approval: bool,
+    pub new_passkey_needs_approval: bool,
     /// The devices that are signed in, except this one.
     pub devices: Vec<Device>,
     pub app_passwords: Vec<ListedAppPassword>,
@@ -57,7 +57,8 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
 
     let mut devices = accounts.devices(state).await?;
     devices.retain(|device| Some(device.handle) != state.device());
-    let has_fresh_key = assurance::fresh_level(state.user(), state.session.handle, state.now) == Some(FactorLevel::Key);
+    let has_fresh_key =
+        assurance::fresh_level(state.user(), state.session.handle, state.now) == Some(FactorLevel::Passkey);
 
     let next = ReturnAddress::current().map(|it| it.destination.last().clone()).filter(|next| next.page() != PAGE);
     let after_step = match &next {
@@ -75,8 +76,8 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
         is_confirmed: !state.has_second_factor()
             || accounts.identity.policy.authorize(OwnerAction::Manage, &me.account, state.user(), state.now).is_ok(),
         has_fresh_key,
-        new_key_needs_approval: !has_fresh_key
-            && accounts.identity.policy.new_key_needs_approval(state.session.user, state.user(), state.now),
+        new_passkey_needs_approval: !has_fresh_key
+            && accounts.identity.policy.new_passkey_needs_approval(state.session.user, state.user(), state.now),
         devices,
         app_passwords: list_app_passwords(&accounts.registry.last_known(), &account.organisation.app_passwords),
         support: me.site.support.clone(),
@@ -196,11 +197,11 @@ fn advice(lost: &LostDevice, contact: &str) -> Vec<AnyView> {
     let paragraph = |text: String| view! { <p>{text}</p> }.into_any();
     let mut advice = Vec::new();
 
-    if lost.new_key_needs_approval && !lost.methods.iter().any(Method::needs_approval) {
+    if lost.new_passkey_needs_approval && !lost.methods.iter().any(Method::needs_approval) {
         advice.push(paragraph(t!("add-factor-needs-approval", contact = contact)));
-        let approved: Vec<_> = lost.methods.iter().filter(|method| method.is_approved_key()).collect();
+        let approved: Vec<_> = lost.methods.iter().filter(|method| method.is_approved_passkey()).collect();
         if approved.len() > 1 || approved.iter().any(|key| key.authenticator == Authenticator::Synced) {
-            advice.push(step_up_link(&security_key::KIND, t!("lost-add", "use-key")));
+            advice.push(step_up_link(&passkey::KIND, t!("lost-add", "use-key")));
         }
     }
 
@@ -219,7 +220,7 @@ fn approval(key: &Method, contact: &str) -> AnyView {
     let (text, approval_code) = match key.approval_code.clone() {
         Some(approval_code) => (
             t!("lost-approval", name = name, contact = contact),
-            Some(view! { <p><code class="fingerprint">{approval_code}</code></p> }),
+            Some(view! { <p><code class="approval-code">{approval_code}</code></p> }),
         ),
         None => (t!("lost-approval", "hidden", name = name, contact = contact), None),
     };
@@ -229,13 +230,13 @@ fn approval(key: &Method, contact: &str) -> AnyView {
 /// Renders a method with its removal, or with the reason why its owner cannot remove it yet.
 fn removal(method: &Method, lost: &LostDevice, contact: &str, now: Timestamp) -> AnyView {
     let others: Vec<_> = lost.methods.iter().filter(|other| other.record.id != method.record.id).collect();
-    let needs_key = method.is_approved_key() && !lost.has_fresh_key;
-    let (is_removable, hint) = if needs_key && !others.iter().any(|other| other.is_approved_key()) {
+    let needs_passkey = method.is_approved_passkey() && !lost.has_fresh_key;
+    let (is_removable, hint) = if needs_passkey && !others.iter().any(|other| other.is_approved_passkey()) {
         (false, Some(t!("lost-remove", "help-desk", contact = contact)))
     } else if others.is_empty() {
         (false, Some(t!("lost-remove", "add-first")))
     } else {
-        (true, needs_key.then(|| t!("lost-remove", "other-key", contact = contact)))
+        (true, needs_passkey.then(|| t!("lost-remove", "other-key", contact = contact)))
     };
 
     let synced = (method.authenticator == Authenticator::Synced).then(|| t!("lost-remove", "synced"));

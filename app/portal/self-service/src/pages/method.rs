@@ -1,7 +1,7 @@
 //! A second factor as its owner sees it.
 
 use postern_core::assurance;
-use postern_core::factor::{hotp, is_second_factor, security_key, totp};
+use postern_core::factor::{hotp, is_second_factor, passkey, totp};
 use postern_core::model::{FactorLevel, FactorRecord};
 use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::factor::FactorCatalog;
@@ -23,7 +23,7 @@ pub enum Authenticator {
 }
 
 impl Authenticator {
-    fn of_key(key: &security_key::State) -> Self {
+    fn of_key(key: &passkey::State) -> Self {
         if key.backed_up {
             Self::Synced
         } else if key.is_hardware_key() {
@@ -54,7 +54,7 @@ pub struct Method {
     /// Present for a key that this session has registered or verified.
     pub approval_code: Option<String>,
     /// Present for the keys of an account that has a role.
-    pub is_confirmed_for_role: Option<bool>,
+    pub is_console_passkey: Option<bool>,
 }
 
 impl Method {
@@ -66,7 +66,7 @@ impl Method {
 
     pub fn new(record: &FactorRecord, state: &SessionState, catalog: &FactorCatalog) -> Self {
         // A corrupt key is listed too, so that it can be removed.
-        let key = security_key::State::of(record);
+        let key = passkey::State::of(record);
         let mut assigned = state.account().into_iter().flat_map(|account| &account.organisation.hardware_tokens);
         let is_token = record.kind == hotp::KIND || assigned.any(|token| token.factor == record.id);
         let authenticator = match &key {
@@ -85,16 +85,16 @@ impl Method {
             authenticator,
             is_passkey: assurance::is_passkey(record),
             approval_code: state.approval_code(record),
-            is_confirmed_for_role: role.map(|grant| grant.is_confirmed(record.id)),
+            is_console_passkey: role.map(|grant| grant.is_confirmed(record.id)),
         }
     }
 
     pub fn is_key(&self) -> bool {
-        self.record.kind == security_key::KIND
+        self.record.kind == passkey::KIND
     }
 
-    pub fn is_approved_key(&self) -> bool {
-        assurance::factor_level(&self.record) == FactorLevel::Key
+    pub fn is_approved_passkey(&self) -> bool {
+        assurance::factor_level(&self.record) == FactorLevel::Passkey
     }
 
     pub const fn needs_approval(&self) -> bool {
@@ -110,7 +110,7 @@ impl Method {
         };
 
         let approval = self.needs_approval().then(|| badge(t!("security-needs-approval")));
-        let confirmation = self.is_confirmed_for_role.map(|is_confirmed| {
+        let confirmation = self.is_console_passkey.map(|is_confirmed| {
             if is_confirmed {
                 positive_badge(t!("security-console-passkey"))
             } else {
@@ -158,7 +158,7 @@ pub(super) fn history(record: &FactorRecord, now: Timestamp) -> AnyView {
 
 /// Returns the warning to show before a passkey that opens a vault is removed.
 pub(super) fn vault_warning(record: &FactorRecord) -> Option<Message> {
-    security_key::opens_vault(record).then(|| {
+    passkey::opens_vault(record).then(|| {
         Message::new(t!("remove-factor-opens-vault", name = &record.name), t!("remove-factor-opens-vault", "text"))
     })
 }

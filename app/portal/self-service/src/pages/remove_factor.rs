@@ -32,7 +32,7 @@ async fn load_page(me: SignedIn) -> UiResult {
     let required = assurance::required_level_without(state.user(), id);
     let warning = match (required, assurance::factor_level(record)) {
         (FactorLevel::Mail, _) => Some(message!("remove-factor-is-last")),
-        (FactorLevel::Code, FactorLevel::Key) => Some(message!("recovery-last-approved-key")),
+        (FactorLevel::Code, FactorLevel::Passkey) => Some(message!("recovery-last-approved-key")),
         _ => None,
     };
     let warnings: Vec<_> = vault_warning(record).into_iter().chain(warning).collect();

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use postern_applications::{AccessVerdict, ApplicationVerdict, UpcomingLevel};
-use postern_core::factor::{email_code, hotp, security_key, totp};
+use postern_core::factor::{email_code, hotp, passkey, totp};
 use postern_core::model::{
     AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, ChangeNumber, Event,
-    EventKind, EventSource, FactorRecord, KeyResponseError, LastUse, NextAttempt, Permission, RadiusRefusal,
-    RequestField, Secret, SendLimit, TrustedBrowser, User,
+    EventKind, EventSource, FactorRecord, LastUse, NextAttempt, PasskeyError, Permission, RadiusRefusal, RequestField,
+    Secret, SendLimit, TrustedBrowser, User,
 };
 use postern_core::rules::Features;
 use postern_identity::Device;
@@ -16,7 +16,7 @@ use postern_identity::factor_method::Choice;
 use postern_sign_in::InvitationOffer;
 use postern_sign_in::factors::built_in;
 use postern_sign_in::factors::email::EmailCode;
-use postern_sign_in::factors::webauthn::PasskeyDetails;
+use postern_sign_in::factors::passkey::PasskeyDetails;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
@@ -80,9 +80,9 @@ fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -
     let kind = match authenticator {
         Authenticator::App => totp::KIND,
         Authenticator::Token => hotp::KIND,
-        _ => security_key::KIND,
+        _ => passkey::KIND,
     };
-    let is_key = kind == security_key::KIND;
+    let is_key = kind == passkey::KIND;
     let kind_name = built_in(1).label(&kind).name;
     let mut record = FactorRecord { last_used_at: used.map(ago), ..record(id, kind, name) };
     record.added_in = is_key.then(|| BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) });
@@ -90,7 +90,7 @@ fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -
     record.provenance.needs_approval = is_key && used.is_none();
     let is_used_here = is_key && used.is_none_or(|secs| secs < 3600);
     let approval_code = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-    Method { record, kind_name, authenticator, is_passkey: is_key, approval_code, is_confirmed_for_role: None }
+    Method { record, kind_name, authenticator, is_passkey: is_key, approval_code, is_console_passkey: None }
 }
 
 fn events() -> Vec<Event> {
@@ -100,7 +100,7 @@ fn events() -> Vec<Event> {
         .into_iter()
         .chain([AddressChanged, SessionsEnded, SessionsEnded, Exported, Disowned, KeyApproved, RecoveryLinkIssued])
         .chain([RecoveryLinkRedeemed, AddressReleased, AddressRestored, WrongAnswers, FactorLocked, SignedOut])
-        .map(|kind| (kind, if kind == Cloned { security_key::KIND } else { totp::KIND }))
+        .map(|kind| (kind, if kind == Cloned { passkey::KIND } else { totp::KIND }))
         .chain([SignedIn, AppPasswordCreated, AppPasswordRemoved, AccountMade].map(|kind| (kind, email_code::KIND)));
     let source = || EventSource::Network("192.0.2.7".to_owned());
     let event = |((kind, factor), n): (_, i64)| Event::new(ago(400 + n * n * 4000), kind, factor, source());
@@ -133,7 +133,7 @@ fn app_password(name: &str, applications: &[&str], expired: Option<i64>, used: O
 }
 
 fn admin_token() -> AdminToken {
-    let value = AdminTokenValue(AppPasswordValue::new([0; 16].into(), [1; 16].into(), Default::default()));
+    let value = AdminTokenValue::new([0; 16].into(), [1; 16].into(), Default::default());
     let scopes = vec![Permission::ReadAccounts, Permission::SupportAccounts];
     AdminToken::new(&value, "Personnel system".to_owned(), scopes, [1; 16].into(), ago(0)..ago(-2_000_000))
 }
@@ -228,8 +228,8 @@ fn security(samples: &mut Samples) {
     let mut with_new_key = usual();
     with_new_key.methods.push(new_key());
     let mut with_role = usual();
-    with_role.methods[0].is_confirmed_for_role = Some(true);
-    with_role.methods[1].is_confirmed_for_role = Some(false);
+    with_role.methods[0].is_console_passkey = Some(true);
+    with_role.methods[1].is_console_passkey = Some(false);
     let added = FlashMessage::from(Outcome::FactorAdded).with("name", "iCloud Keychain");
     let mut too_many_renewals = FlashMessage::from(Refusal::TooManyChanges { until: ago(-1800) });
     too_many_renewals.form = Some(NEW_RECOVERY_CODES.to_owned());
@@ -294,7 +294,7 @@ fn activity_and_profile(samples: &mut Samples) {
 
 fn lost_device(samples: &mut Samples) {
     let with = |methods: Vec<Method>| LostDevice {
-        new_key_needs_approval: methods.iter().any(Method::is_approved_key),
+        new_passkey_needs_approval: methods.iter().any(Method::is_approved_passkey),
         methods,
         codes_left: 7,
         is_confirmed: true,
@@ -313,7 +313,7 @@ fn lost_device(samples: &mut Samples) {
         ("confirm", LostDevice { is_confirmed: false, ..with(all()) }),
         ("several", with(all())),
         ("bound-passkey", with(vec![method(1, Authenticator::Platform, "Windows Hello", Some(900_000))])),
-        ("only-key", LostDevice { flash: Outcome::RecoveryUsed.into(), next: Page::GATE, ..with(vec![key()]) }),
+        ("only-key", LostDevice { flash: Outcome::RecoveryUsed.into(), next: Page::FORWARD_AUTH, ..with(vec![key()]) }),
         ("new-key", with(vec![key(), method(2, Authenticator::SecurityKey, "The red key", None)])),
         ("token", with(vec![method(1, Authenticator::Token, "Hardware token", Some(900_000))])),
         ("mail-only", LostDevice { devices: Vec::new(), ..with(Vec::new()) }),
@@ -325,7 +325,7 @@ fn lost_device(samples: &mut Samples) {
 fn confirmations(samples: &mut Samples) {
     for (name, kind, is_last, ends_session) in [
         ("app", totp::KIND, false, false),
-        ("key", security_key::KIND, false, true),
+        ("key", passkey::KIND, false, true),
         ("last", totp::KIND, true, false),
         ("last-of-this", hotp::KIND, true, true),
     ] {
@@ -374,7 +374,7 @@ fn change_address(samples: &mut Samples) {
 }
 
 fn save_session(samples: &mut Samples) {
-    let key = ClaimableFactor { record: record(1, security_key::KIND, "The blue key"), is_fresh: true };
+    let key = ClaimableFactor { record: record(1, passkey::KIND, "The blue key"), is_fresh: true };
     let app = ClaimableFactor { record: record(2, totp::KIND, "Authenticator app"), is_fresh: false };
     let choice =
         Choice { kind: totp::KIND, name: None, digits: Some(6), delivery: None, next_attempt: NextAttempt::Left(5) };
@@ -434,10 +434,10 @@ fn report(samples: &mut Samples) {
         start: ChangeNumber::first_at(ago(90_000)),
     };
 
-    let signed_in_with = vec![earlier(2, security_key::KIND).factor];
+    let signed_in_with = vec![earlier(2, passkey::KIND).factor];
 
     for (name, stage, restore) in [
-        ("earlier", Stage::ChooseStart(vec![earlier(1, totp::KIND), earlier(2, security_key::KIND)]), None),
+        ("earlier", Stage::ChooseStart(vec![earlier(1, totp::KIND), earlier(2, passkey::KIND)]), None),
         ("ask", Stage::Confirm(details(EventKind::Removed), None), None),
         (
             "ask-address",
@@ -554,7 +554,7 @@ fn add_factor(samples: &mut Samples) {
     let first = |reason| AddFactorCard {
         page: Page::ADD_FACTOR,
         reason,
-        kinds: vec![security_key::KIND, totp::KIND, hotp::KIND],
+        kinds: vec![passkey::KIND, totp::KIND, hotp::KIND],
         tokens: Vec::new(),
         address: "ada@example.org".to_owned(),
         has_second_factor: false,
@@ -563,8 +563,8 @@ fn add_factor(samples: &mut Samples) {
         flash: FlashMessage::default(),
     };
     let another = |reason| AddFactorCard { has_second_factor: true, has_recovery_codes: true, ..first(reason) };
-    let passkey = |reason| AddFactorCard { kinds: vec![security_key::KIND], ..another(reason) };
-    let late = Refusal::BadRegistration(KeyResponseError::NoCeremony).into();
+    let passkey = |reason| AddFactorCard { kinds: vec![passkey::KIND], ..another(reason) };
+    let late = Refusal::BadRegistration(PasskeyError::NoCeremony).into();
 
     for (name, card) in [
         ("first", first(Reason::Choice)),

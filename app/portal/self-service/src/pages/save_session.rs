@@ -5,7 +5,7 @@
 
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::{self, Purpose};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::rules::{Availability, SESSION_LIFETIME};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::Choice;
@@ -82,7 +82,7 @@ async fn load_page(visitor: Visitor, State(AccountPages { accounts, sign_in, .. 
         address: state.address()?.map(|address| address.to_string()),
         factors,
         skipped: load_skipped(&visitor).await?,
-        has_demo_key: state.enrolled().any(security_key::is_demo_key),
+        has_demo_key: state.enrolled().any(passkey::is_demo_key),
         flash: visitor.flash(PAGE).await?,
         catalog: catalog(),
         origin: site.origin(),
@@ -98,7 +98,7 @@ async fn load_page(visitor: Visitor, State(AccountPages { accounts, sign_in, .. 
         Some(step) => step,
         None => factor_step(&visitor, &sign_in, &state, &page).await?,
     };
-    Ok(Reply::page(t!("save-account-heading"), &["countdown.js", "security-key.js"], page.view(step)))
+    Ok(Reply::page(t!("save-account-heading"), &["countdown.js", "webauthn.js"], page.view(step)))
 }
 
 /// Returns `None` once the address is ready for an account. One that is taken or may not sign up is refused before any proof.
@@ -257,7 +257,7 @@ impl SaveSession {
             now: self.now,
             action: action::<ConfirmFactor>(&record.kind),
             key_options: STEP_UP_OPTIONS,
-            credential: security_key::State::of(record).map(|key| key.credential_id),
+            credential: passkey::State::of(record).map(|key| key.credential_id),
             origin: &self.origin,
             has_alternatives: false,
             is_sign_in: false,

@@ -8,9 +8,9 @@ pub mod email;
 pub mod hotp;
 mod naming;
 pub mod oath;
+pub mod passkey;
 pub mod recovery;
 pub mod totp;
-pub mod webauthn;
 
 use std::sync::Arc;
 
@@ -25,7 +25,7 @@ pub fn built_in(totp_skew: u64) -> FactorCatalog {
         Arc::new(email::EmailModule),
         Arc::new(totp::TotpModule(Totp { skew: totp_skew })),
         Arc::new(hotp::HotpModule),
-        Arc::new(webauthn::WebAuthnModule),
+        Arc::new(passkey::PasskeyModule),
         Arc::new(recovery::RecoveryModule),
     ])
 }

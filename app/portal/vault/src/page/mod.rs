@@ -9,7 +9,7 @@ mod templates;
 
 use controls::{MessageArea, SecretForm, Select, VaultButton};
 use dialogs::{AddDialog, CameraDialog, EntryDialog, ImportExportDialog, RelinkDialog, UnlockDialog};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::rules::Availability;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress, render_document};
@@ -29,7 +29,7 @@ pub enum Task {
 
 pub(super) async fn load_page(visitor: Visitor, State(vaults): State<Vaults>) -> UiResult {
     let is_signed_in = visitor.context.is_signed_in();
-    let has_vault = is_signed_in && visitor.state().await?.enrolled().any(security_key::opens_vault);
+    let has_vault = is_signed_in && visitor.state().await?.enrolled().any(passkey::opens_vault);
 
     let first_task = if has_vault {
         Task::OpenWithPasskey

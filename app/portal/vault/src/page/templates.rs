@@ -1,6 +1,6 @@
 //! HTML `<template>` elements for entry rows and status messages, instantiated in JavaScript.
 
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
@@ -84,7 +84,7 @@ pub fn NoteTemplates() -> impl IntoView {
             </template>
         }
     });
-    let step_up = format!("{}?with={}", Page::STEP_UP.path(), security_key::KIND);
+    let step_up = format!("{}?with={}", Page::STEP_UP.path(), passkey::KIND);
     view! {
         <template data-forms=time::Units::Long.script_patterns()></template>
         {notes}

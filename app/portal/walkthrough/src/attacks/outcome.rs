@@ -1,9 +1,9 @@
 //! The simulated attacks and their possible results.
 
 use postern_core::engine::{Result, UseCaseError};
-use postern_core::factor::security_key::{Assertion, KeyVerificationError};
-use postern_core::factor::{email_code, security_key};
-use postern_core::model::KeyResponseError;
+use postern_core::factor::passkey::{Assertion, VerificationError};
+use postern_core::factor::{email_code, passkey};
+use postern_core::model::PasskeyError;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
@@ -51,10 +51,10 @@ pub enum AttackOutcome {
 
 impl AttackOutcome {
     /// Converts the result of verifying a WebAuthn assertion into an attack outcome. Propagates internal errors.
-    pub(super) fn of_assertion(verdict: Result<Assertion, KeyVerificationError>) -> Result<Self> {
+    pub(super) fn of_assertion(verdict: Result<Assertion, VerificationError>) -> Result<Self> {
         let Err(error) = verdict else { return Ok(Self::Worked) };
-        match UseCaseError::from_key_error(error, Refusal::BadAssertion).into_refusal()? {
-            Refusal::BadAssertion(KeyResponseError::OriginMismatch) => Ok(Self::WrongSite),
+        match UseCaseError::from_passkey_error(error, Refusal::BadAssertion).into_refusal()? {
+            Refusal::BadAssertion(PasskeyError::OriginMismatch) => Ok(Self::WrongSite),
             _ => Ok(Self::Invalid),
         }
     }
@@ -80,7 +80,7 @@ impl AttackOutcome {
                 Message::new(t!("attack-relayed", "email"), t!("attack-relayed", "text"))
             }
             Self::Worked => message!("attack-relayed"),
-            Self::AlreadyUsed if *kind == security_key::KIND => {
+            Self::AlreadyUsed if *kind == passkey::KIND => {
                 Message::new(t!("attack-used", "passkey"), t!("attack-used", "text"))
             }
             Self::AlreadyUsed => message!("attack-used"),

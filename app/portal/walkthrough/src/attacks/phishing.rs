@@ -3,7 +3,7 @@
 
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::email_code::{self, PendingEmailCode, Purpose};
-use postern_core::factor::security_key::{
+use postern_core::factor::passkey::{
     self, AuthenticationCeremony, AuthenticationResponse, AuthenticatorSelection, RegistrationCeremony, RelyingParty,
     Requirement, UserEntity,
 };
@@ -72,13 +72,13 @@ impl StandIn {
 
         let (ceremony, options) =
             RegistrationCeremony::begin(portal.clone(), user, &[], AuthenticatorSelection::default())?;
-        let key = security_key::verify_registration(&ceremony, &device.create(&options, origin)?)
-            .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
+        let key = passkey::verify_registration(&ceremony, &device.create(&options, origin)?)
+            .map_err(|error| UseCaseError::from_passkey_error(error, Refusal::BadRegistration))?;
 
         let (ceremony, options) =
             AuthenticationCeremony::begin(portal, std::slice::from_ref(&key), Requirement::Preferred)?;
         let answer = device.get(&options, FAKE_SITE, 1)?;
         let response = AuthenticationResponse::parse(&answer).map_err(Refusal::BadAssertion)?;
-        AttackOutcome::of_assertion(security_key::verify_assertion(&ceremony, &key, &response))
+        AttackOutcome::of_assertion(passkey::verify_assertion(&ceremony, &key, &response))
     }
 }

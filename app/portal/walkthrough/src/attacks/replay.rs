@@ -6,7 +6,7 @@
 use postern_core::engine::ceremony::{self, CeremonyKind};
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::email_code::{self, Purpose};
-use postern_core::factor::security_key::{self, AuthenticationResponse};
+use postern_core::factor::passkey::{self, AuthenticationResponse};
 use postern_core::model::FactorRecord;
 use postern_sign_in::factors::email::EmailCodes;
 use postern_web::ui::prelude::*;
@@ -39,6 +39,6 @@ pub async fn passkey(visitor: &Visitor, factor: &FactorRecord, copy: &str) -> Re
         return Ok(AttackOutcome::AlreadyUsed);
     };
 
-    let key = security_key::State::read(&factor.state)?;
-    AttackOutcome::of_assertion(security_key::verify_assertion(&ceremony, &key, &response))
+    let key = passkey::State::read(&factor.state)?;
+    AttackOutcome::of_assertion(passkey::verify_assertion(&ceremony, &key, &response))
 }

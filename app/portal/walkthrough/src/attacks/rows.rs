@@ -1,7 +1,7 @@
 //! Renders one row per attack on a walkthrough page, and handles the form that runs an attack.
 
 use data_encoding::HEXLOWER;
-use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::passkey::AuthenticationResponse;
 use postern_web::ui::prelude::*;
 
 use super::outcome::{Attack, AttackOutcome, FAKE_SITE};

@@ -4,10 +4,10 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use postern_core::engine::Result;
-use postern_core::factor::{email_code, security_key};
+use postern_core::factor::{email_code, passkey};
 use postern_identity::Backend;
 use postern_sign_in::factors::email::EmailCodes;
-use postern_sign_in::factors::webauthn::SecurityKeys;
+use postern_sign_in::factors::passkey::PasskeyService;
 use postern_web::ui::prelude::*;
 
 use super::log::{AttackLog, record_outcome};
@@ -20,7 +20,7 @@ use crate::progress::last_used_factor;
 #[derive(Clone)]
 pub struct AttackServices {
     backend: Arc<Backend>,
-    keys: SecurityKeys,
+    keys: PasskeyService,
     pub email_codes: EmailCodes,
 }
 
@@ -28,7 +28,7 @@ impl AttackServices {
     pub fn new(identity: &IdentityServices) -> Self {
         Self {
             backend: identity.backend.clone(),
-            keys: SecurityKeys::new(identity),
+            keys: PasskeyService::new(identity),
             email_codes: EmailCodes::new(identity),
         }
     }
@@ -86,9 +86,8 @@ impl Target {
         let secret = attacks.backend.lookup.hash("stand-in victim", &[factor.id.as_bytes()]);
         let stand_in = StandIn { secret, at: used_at };
 
-        let origin =
-            if *kind == security_key::KIND { attacks.keys.relying_party().origin } else { visitor.site.origin() };
-        let is_demo_key = security_key::is_demo_key(factor);
+        let origin = if *kind == passkey::KIND { attacks.keys.relying_party().origin } else { visitor.site.origin() };
+        let is_demo_key = passkey::is_demo_key(factor);
         Some(Self {
             kind: kind.clone(),
             origin,
@@ -105,7 +104,7 @@ impl Target {
     }
 
     pub fn is_passkey(&self) -> bool {
-        self.kind == security_key::KIND
+        self.kind == passkey::KIND
     }
 
     pub fn state(&self, attack: Attack) -> AttackState {

@@ -1,6 +1,6 @@
 //! The walkthrough's four steps, a session's progress through them, and the "next step" button.
 
-use postern_core::factor::{email_code, hotp, security_key, totp};
+use postern_core::factor::{email_code, hotp, passkey, totp};
 use postern_core::model::FactorRecord;
 use postern_core::rules::level::{EMAIL_CODE, PASSKEY, SECOND_FACTOR};
 use postern_web::ui::prelude::*;
@@ -73,7 +73,7 @@ impl Step {
             step!("step-email", email_code::KIND, Page::EMAIL_CODE, IconName::Mail, EMAIL_CODE, None),
             step!("step-totp", totp::KIND, Page::TOTP, IconName::Smartphone, SECOND_FACTOR, Some(paths::BEGIN_TOTP)),
             step!("step-hotp", hotp::KIND, Page::HOTP, IconName::Token, SECOND_FACTOR, Some(paths::BEGIN_HOTP)),
-            step!("step-passkey", security_key::KIND, Page::SECURITY_KEYS, IconName::Key, PASSKEY, None),
+            step!("step-passkey", passkey::KIND, Page::PASSKEYS, IconName::Key, PASSKEY, None),
         ]
     }
 

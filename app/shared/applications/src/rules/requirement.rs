@@ -180,7 +180,7 @@ impl Requirement {
     /// themselves, a mailbox is then enough to create such an account and add a key to it.
     pub fn has_level_3_without_groups(&self) -> bool {
         let is_by_group = |it: &Self| it.members.iter().all(|member| member.group().is_some());
-        self.alternatives().any(|it| it.level == FactorLevel::Key.number() && !is_by_group(it))
+        self.alternatives().any(|it| it.level == FactorLevel::Passkey.number() && !is_by_group(it))
     }
 
     /// Returns the first of the [`alternatives`](Self::alternatives) that lists the account.

@@ -236,7 +236,7 @@ fn wider_rule_opens_a_path_if_it_asks_for_less_in_any_respect() {
     let access = |who: &str, level, minutes: Option<u64>| {
         let members = who.split(',').map(|member| member.parse().expect(member)).collect();
         let max_age = minutes.map(Duration::from_mins);
-        Access::Restricted(Requirement { members, max_age, ..Requirement::level(level) })
+        Access::Restricted(Requirement { max_age, members, ..Requirement::level(level) })
     };
     let admin = rule(WIKI, &["/admin"], &[], access("group:it,group:ops", 2, Some(10)));
 

@@ -121,7 +121,7 @@ impl Restorer {
     /// Invalidates credentials that may have been used or revoked since the backup.
     fn invalidate_stale_credentials(&self, user: &mut User) -> Result<(), InternalError> {
         if let Some(account) = &mut user.account {
-            account.forget_devices();
+            account.forget_browsers();
             account.organisation.app_passwords.clear();
             account.organisation.role.iter_mut().for_each(|grant| grant.tokens.clear());
             account.recovery_link = None;

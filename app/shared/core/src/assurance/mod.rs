@@ -8,10 +8,11 @@
 mod roles;
 
 pub use roles::{
-    can_confirm_for_role, confirm_for_role, console_passkeys, is_confirmed_for_role, role_proof, valid_admin_tokens,
+    can_become_console_passkey, console_passkeys, is_console_passkey, make_console_passkey, role_proof,
+    valid_admin_tokens,
 };
 
-use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
+use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, passkey, recovery_codes};
 use crate::model::{
     ChangeNumber, DeviceHandle, FactorId, FactorKind, FactorLevel, FactorRecord, FormerAddress, Issuer, Refusal,
     SessionHandle, Timestamp, User,
@@ -32,7 +33,7 @@ pub enum OwnerAction {
     /// Making a suspended factor usable again.
     KeepFactor(FactorId),
     /// Approving a security key for level 3.
-    ApproveKey,
+    ApprovePasskey,
     /// Changing or releasing an email address.
     ChangeAddress,
     /// Deleting the account.
@@ -47,8 +48,8 @@ pub enum OwnerAction {
 pub fn factor_level(factor: &FactorRecord) -> FactorLevel {
     if factor.kind == email_code::KIND {
         FactorLevel::Mail
-    } else if factor.kind == security_key::KIND && !factor.provenance.needs_approval {
-        FactorLevel::Key
+    } else if factor.kind == passkey::KIND && !factor.provenance.needs_approval {
+        FactorLevel::Passkey
     } else {
         FactorLevel::Code
     }
@@ -86,8 +87,8 @@ pub fn level(user: &User, session: SessionHandle) -> Level {
     if user.account.is_none() {
         return Level::for_visitor(proofs);
     }
-    let is_remembered = user.session_origin(session).is_some_and(|origin| origin.is_remembered);
-    Level::for_account(proofs, requires_second_factor(user), is_remembered)
+    let is_trusted_browser = user.session_origin(session).is_some_and(|origin| origin.is_trusted_browser);
+    Level::for_account(proofs, requires_second_factor(user), is_trusted_browser)
 }
 
 /// Returns whether a session redeemed a recovery link within the last 10 minutes, and may therefore enrol factors.
@@ -114,7 +115,7 @@ fn needed_level(action: OwnerAction, user: &User) -> FactorLevel {
             let suspended = user.suspended().find(|factor| factor.id == id);
             suspended.map(review_level).or_else(|| user.factor(id).map(factor_level))
         }
-        OwnerAction::ApproveKey => Some(FactorLevel::Key),
+        OwnerAction::ApprovePasskey => Some(FactorLevel::Passkey),
         OwnerAction::ChangeAddress | OwnerAction::Delete => Some(required),
         OwnerAction::CreateAppPassword(level) => Some(FactorLevel::from_number(level)),
     };
@@ -134,13 +135,13 @@ pub fn authorize(
     now: Timestamp,
 ) -> Result<FactorLevel, Refusal> {
     if action == OwnerAction::AddFactor && is_recovering(user, session, now) {
-        return Ok(FactorLevel::Key);
+        return Ok(FactorLevel::Passkey);
     }
     let needed = needed_level(action, user);
     fresh_level(user, session, now).filter(|fresh| *fresh >= needed).ok_or_else(|| {
         match (kinds_with_level(user, needed), needed) {
             (with, _) if !with.is_empty() => Refusal::StepUp { with },
-            (_, FactorLevel::Key) => Refusal::ApprovedKeyNeeded,
+            (_, FactorLevel::Passkey) => Refusal::ApprovedKeyNeeded,
             _ => Refusal::SecondFactorNeeded,
         }
     })
@@ -175,13 +176,13 @@ pub fn count_sign_out(user: &mut User, actor: SessionHandle, device: Option<Devi
 /// `needs_level_3` says whether a level 3 rule admits the account.
 ///
 /// The first key is trusted on first use only within the enrolment window, or while it opens nothing that a code does not.
-pub fn new_key_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
-    let is_first = user.account.is_none() || required_level(user) < FactorLevel::Key;
+pub fn new_passkey_needs_approval(user: &User, needs_level_3: bool, now: Timestamp) -> bool {
+    let is_first = user.account.is_none() || required_level(user) < FactorLevel::Passkey;
     !is_first || (needs_level_3 && user.is_enrolment_window_closed(now))
 }
 
-/// Like [`add_factor`] for a security key, which [may have to wait for approval](new_key_needs_approval).
-pub fn add_key(
+/// Like [`add_factor`] for a security key, which [may have to wait for approval](new_passkey_needs_approval).
+pub fn add_passkey(
     user: &mut User,
     mut key: FactorRecord,
     authorized_by: FactorLevel,
@@ -190,12 +191,12 @@ pub fn add_key(
     now: Timestamp,
 ) -> FactorLevel {
     key.provenance.needs_approval =
-        authorized_by < FactorLevel::Key && new_key_needs_approval(user, needs_level_3, now);
+        authorized_by < FactorLevel::Passkey && new_passkey_needs_approval(user, needs_level_3, now);
     add_factor(user, key, authorized_by, actor, now)
 }
 
 /// Adds or replaces a confirmed factor and returns its assurance level. Adding the account's first second factor
-/// revokes all sessions except `actor`. A security key counts as approved: use [`add_key`] for one that may not be.
+/// revokes all sessions except `actor`. A security key counts as approved: use [`add_passkey`] for one that may not be.
 pub fn add_factor(
     user: &mut User,
     mut factor: FactorRecord,
@@ -262,7 +263,7 @@ pub fn resume_factor(user: &mut User, id: FactorId, now: Timestamp) {
 /// Like [`resume_factor`], for a security key and at an admin's request. The reported intruder knows the key's
 /// approval code, and may have deceived the admin. So the key signs in alone only after it has once
 /// followed an email code.
-pub fn revive_key(user: &mut User, id: FactorId, now: Timestamp) {
+pub fn revive_passkey(user: &mut User, id: FactorId, now: Timestamp) {
     let mut suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
     if let Some(key) = suspended.find(|key| key.id == id) {
         key.provenance.is_revived = true;
@@ -272,17 +273,17 @@ pub fn revive_key(user: &mut User, id: FactorId, now: Timestamp) {
 }
 
 /// Returns whether the factor is a usable, approved security key.
-pub fn is_approved_key(user: &User, id: FactorId) -> bool {
-    user.factor(id).is_some_and(|factor| factor_level(factor) == FactorLevel::Key)
+pub fn is_approved_passkey(user: &User, id: FactorId) -> bool {
+    user.factor(id).is_some_and(|factor| factor_level(factor) == FactorLevel::Passkey)
 }
 
 /// Approves a usable security key. That counts as adding it, unless it was approved already: then it gains nothing, and
 /// a "This wasn't me" link that is younger than the key must not reach it.
-pub fn approve_key(user: &mut User, id: FactorId, now: Timestamp) {
-    let was_approved = is_approved_key(user, id);
+pub fn approve_passkey(user: &mut User, id: FactorId, now: Timestamp) {
+    let was_approved = is_approved_passkey(user, id);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id) {
         key.provenance.needs_approval = false;
-        key.provenance.authorized_by = FactorLevel::Key;
+        key.provenance.authorized_by = FactorLevel::Passkey;
     }
     if !was_approved {
         record_addition(user, &[id], now);
@@ -337,7 +338,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
         user.remove(*id, actor);
     }
     user.sessions.retain(|session| {
-        Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_remembered)
+        Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_trusted_browser)
     });
     let max_level = highest_level(user.factors.iter()).number();
 
@@ -354,14 +355,14 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
 /// Returns the credential ID of a security key. Returns `None` for other factors, and for a corrupt key, which must
 /// stay removable.
 fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
-    security_key::State::of(factor).map(|key| key.credential_id)
+    passkey::State::of(factor).map(|key| key.credential_id)
 }
 
 /// Ends all sessions except `actor`, and all pending sign-ins, trusted browsers, OpenID Connect grants and admin tokens.
 ///
 /// - An admin who ends an account's sessions ends exactly this.
 /// - An owner who ends the other sessions also
-///   [forgets the other returning browsers](crate::model::Account::forget_devices_except).
+///   [forgets the other returning browsers](crate::model::Account::forget_browsers_except).
 /// - [`revoke_access`] also ends app passwords and pending enrolments. It follows a first second factor, a report, a
 ///   recovery, disabling, and an admin's reset of the factors or change of the address.
 /// - An owner's change of address keeps admin tokens, and so calls [`User::end_other_sessions`] instead.
@@ -457,7 +458,7 @@ pub fn report(user: &mut User, address: FactorId, since: ChangeNumber, now: Time
         // Whatever these keys have confirmed in turn is later still.
         grant.owner_confirmations.retain(|confirmation| confirmation.change < since);
     }
-    account.forget_devices();
+    account.forget_browsers();
     account.changes.withdraw_since(since, now);
     account.changes.record_report(address, since, now);
 }
@@ -520,13 +521,13 @@ pub fn can_restore(factor: &FactorRecord, former: &FormerAddress) -> bool {
 ///
 /// If the factor is not a readable security key.
 pub fn allows_passkey_sign_in(key: &FactorRecord) -> Result<bool, Unreadable> {
-    let verified_at_registration = security_key::State::read(&key.state)?.verified_at_registration;
+    let verified_at_registration = passkey::State::read(&key.state)?.verified_at_registration;
     Ok(key.provenance.verified_user_with_email || (verified_at_registration && !key.provenance.is_revived))
 }
 
 /// Returns whether the factor is a key that signs in without an email code.
 pub fn is_passkey(factor: &FactorRecord) -> bool {
-    security_key::State::of(factor).is_some_and(|key| key.discoverable != Some(false))
+    passkey::State::of(factor).is_some_and(|key| key.discoverable != Some(false))
         && allows_passkey_sign_in(factor).unwrap_or(false)
 }
 
@@ -534,8 +535,8 @@ pub fn is_passkey(factor: &FactorRecord) -> bool {
 /// Ignores other factor kinds.
 pub fn record_user_verification(user: &mut User, id: FactorId, session: SessionHandle) -> Result<(), Unreadable> {
     let has_email = user.proofs(session).iter().any(|proof| proof.level == FactorLevel::Mail);
-    for key in user.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == security_key::KIND) {
-        key.provenance.verified_user_with_email |= has_email && security_key::State::read(&key.state)?.verified;
+    for key in user.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == passkey::KIND) {
+        key.provenance.verified_user_with_email |= has_email && passkey::State::read(&key.state)?.verified;
     }
     Ok(())
 }

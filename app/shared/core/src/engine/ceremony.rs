@@ -12,10 +12,10 @@ use super::{
     CountedAttempt, InternalError, KIB, RecordKey, Records, Result, Transaction, VerificationContext,
     refund_if_unverified, reject_not_enrolled,
 };
-use crate::factor::security_key::{
+use crate::factor::passkey::{
     self, Assertion, AuthenticationCeremony, AuthenticationResponse, KIND, State, usable_credentials,
 };
-use crate::model::{FactorId, KeyResponseError, Refusal, Timestamp};
+use crate::model::{FactorId, PasskeyError, Refusal, Timestamp};
 use crate::port::{Key, Window};
 use crate::rules::limits;
 
@@ -93,7 +93,7 @@ pub async fn take<T: DeserializeOwned>(
 }
 
 /// A security key attempt whose ceremony has been consumed, and which is not yet verified.
-pub struct KeyAttempt<C> {
+pub struct PasskeyAttempt<C> {
     /// The attempt, to be passed to [`verify`](super::verify).
     pub attempt: CountedAttempt,
     /// The allowed credentials. Never empty.
@@ -102,18 +102,18 @@ pub struct KeyAttempt<C> {
     pub ceremony: C,
 }
 
-impl KeyAttempt<AuthenticationCeremony> {
+impl PasskeyAttempt<AuthenticationCeremony> {
     /// Verifies the signature of `response`, and returns the assertion with the key that has made it.
     ///
     /// # Errors
     /// [`Refusal::BadAssertion`] with the first check that the response fails.
     pub fn verify_assertion(&self, response: &AuthenticationResponse) -> Result<(Assertion, &State)> {
         let key = self.keys.iter().find(|key| key.credential_id == response.credential_id());
-        let key = key.ok_or(Refusal::BadAssertion(KeyResponseError::UnknownKey))?;
+        let key = key.ok_or(Refusal::BadAssertion(PasskeyError::UnknownKey))?;
 
-        match security_key::verify_assertion(&self.ceremony, key, response) {
+        match passkey::verify_assertion(&self.ceremony, key, response) {
             Ok(assertion) => Ok((assertion, key)),
-            Err(error) => Err(UseCaseError::from_key_error(error, Refusal::BadAssertion)),
+            Err(error) => Err(UseCaseError::from_passkey_error(error, Refusal::BadAssertion)),
         }
     }
 }
@@ -123,14 +123,14 @@ impl KeyAttempt<AuthenticationCeremony> {
 ///
 /// # Errors
 /// Fails if the user has no eligible security key, or the ceremony has expired or was already used.
-pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
+pub async fn begin_passkey_attempt<D: VerificationContext, C: DeserializeOwned>(
     context: &D,
     counted: CountedAttempt,
     (slot, kind): (&str, CeremonyKind),
     challenge_hash: &str,
     is_eligible: fn(&State) -> bool,
     now: Timestamp,
-) -> Result<KeyAttempt<C>, UseCaseError<D::Refusal>> {
+) -> Result<PasskeyAttempt<C>, UseCaseError<D::Refusal>> {
     let loaded = async {
         let user = counted.user(context)?.unwrap_or_default();
         let keys: Vec<State> = usable_credentials(&user)?.into_iter().filter(is_eligible).collect();
@@ -143,6 +143,6 @@ pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
     if keys.is_empty() {
         return reject_not_enrolled(context, &KIND).await;
     }
-    let ceremony = ceremony.ok_or(Refusal::BadAssertion(KeyResponseError::NoCeremony))?;
-    Ok(KeyAttempt { attempt: counted, keys, ceremony })
+    let ceremony = ceremony.ok_or(Refusal::BadAssertion(PasskeyError::NoCeremony))?;
+    Ok(PasskeyAttempt { attempt: counted, keys, ceremony })
 }

@@ -1,8 +1,8 @@
 //! Result and error types for use cases.
 
 use crate::factor::Unreadable;
-use crate::factor::security_key::{KeyVerificationError, LibraryError};
-use crate::model::{KeyResponseError, Refusal};
+use crate::factor::passkey::{LibraryError, VerificationError};
+use crate::model::{PasskeyError, Refusal};
 use crate::port::{StoreError, WorkError};
 use crate::seal::Argon2Error;
 
@@ -56,7 +56,7 @@ pub enum InternalError {
     Factor(#[from] Unreadable),
     /// The WebAuthn library behaved unexpectedly.
     #[error(transparent)]
-    SecurityKeyLibrary(#[from] LibraryError),
+    WebAuthnLibrary(#[from] LibraryError),
     /// A secret could not be hashed.
     #[error(transparent)]
     Hashing(#[from] Argon2Error),
@@ -105,10 +105,10 @@ impl InternalError {
 impl<R: From<Refusal>> UseCaseError<R> {
     /// Converts a security key verification error. Invalid responses are mapped with `refuse`; library failures become
     /// internal errors.
-    pub fn from_key_error(error: KeyVerificationError, refuse: impl FnOnce(KeyResponseError) -> Refusal) -> Self {
+    pub fn from_passkey_error(error: VerificationError, refuse: impl FnOnce(PasskeyError) -> Refusal) -> Self {
         match error {
-            KeyVerificationError::Invalid(key_error) => refuse(key_error).into(),
-            KeyVerificationError::Library(error) => Self::InternalError(error.into()),
+            VerificationError::Invalid(passkey_error) => refuse(passkey_error).into(),
+            VerificationError::Library(error) => Self::InternalError(error.into()),
         }
     }
 }

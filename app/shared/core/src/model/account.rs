@@ -6,13 +6,13 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    ActionCounts, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, EnrolmentWindow, FactorId, FactorLevel,
+    ActionCounts, BrowserId, ChangeHistory, ChangeNumber, EmailAddress, EnrolmentWindow, FactorId, FactorLevel,
     FactorRecord, Issuer, Language, OrganisationData, PendingInvitation, TimeBounds, Timestamp, TrustedBrowsers,
     UserName,
 };
 
 /// The maximum number of returning browsers per account. The least recently seen is evicted first.
-const MAX_DEVICES: usize = 20;
+const MAX_BROWSERS: usize = 20;
 
 /// The maximum number of former email addresses per account. Old entries are not evicted, so an attacker cannot push
 /// out the owner's address with repeated changes.
@@ -90,7 +90,8 @@ pub struct Account {
     /// Replaced addresses, oldest first.
     former_addresses: Vec<FormerAddress>,
     /// Browsers that signed in before, the least recently seen first.
-    devices: Vec<DeviceId>,
+    #[serde(rename = "devices")]
+    browsers: Vec<BrowserId>,
     /// Browsers in which an email code is enough to sign in.
     pub trusted_browsers: TrustedBrowsers,
     /// What single sign-on, the directory and the console keep about the account. It is stored under keys of the
@@ -160,7 +161,7 @@ impl Account {
             changes: ChangeHistory::default(),
             actions: ActionCounts::default(),
             former_addresses: Vec::new(),
-            devices: Vec::new(),
+            browsers: Vec::new(),
             trusted_browsers: TrustedBrowsers::default(),
             organisation: OrganisationData::new(now),
         }
@@ -226,34 +227,34 @@ impl Account {
     }
 
     /// Returns the browsers that the account remembers.
-    pub fn known_devices(&self) -> &[DeviceId] {
-        &self.devices
+    pub fn known_browsers(&self) -> &[BrowserId] {
+        &self.browsers
     }
 
     /// Returns whether the account remembers this browser.
-    pub fn is_known_device(&self, device: DeviceId) -> bool {
-        self.devices.contains(&device)
+    pub fn is_known_browser(&self, browser: BrowserId) -> bool {
+        self.browsers.contains(&browser)
     }
 
     /// Rotates a browser's device id from `cookie_ids` to `new_id`. Returns whether the browser was unknown.
-    pub fn renew_device(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId) -> bool {
-        let known = cookie_ids.iter().any(|device| self.is_known_device(*device));
-        self.devices.retain(|device| !cookie_ids.contains(device) && *device != new_id);
-        self.devices.push(new_id);
-        let surplus = self.devices.len().saturating_sub(MAX_DEVICES);
-        self.devices.drain(..surplus);
+    pub fn renew_browser(&mut self, cookie_ids: &[BrowserId], new_id: BrowserId) -> bool {
+        let known = cookie_ids.iter().any(|browser| self.is_known_browser(*browser));
+        self.browsers.retain(|browser| !cookie_ids.contains(browser) && *browser != new_id);
+        self.browsers.push(new_id);
+        let surplus = self.browsers.len().saturating_sub(MAX_BROWSERS);
+        self.browsers.drain(..surplus);
         !known
     }
 
     /// Forgets all browsers except the one whose cookies hold the ids `cookie_ids`, and revokes all browser trust.
-    pub fn forget_devices_except(&mut self, cookie_ids: &[DeviceId]) {
+    pub fn forget_browsers_except(&mut self, cookie_ids: &[BrowserId]) {
         self.trusted_browsers.clear();
-        self.devices.retain(|device| cookie_ids.contains(device));
+        self.browsers.retain(|browser| cookie_ids.contains(browser));
     }
 
     /// Clears all known and trusted browsers, so that the next sign-in from each triggers a new-browser notification.
-    pub fn forget_devices(&mut self) {
-        self.forget_devices_except(&[]);
+    pub fn forget_browsers(&mut self) {
+        self.forget_browsers_except(&[]);
     }
 
     /// Ends every pending sign-in and OpenID Connect grant.
@@ -337,7 +338,7 @@ mod tests {
             removed_credentials: _,
             actions: _,
             former_addresses: _,
-            devices: _,
+            browsers: _,
         } = account;
     };
 
@@ -355,8 +356,8 @@ mod tests {
         assert_eq!((history.len(), history[0].local(), history[15].local()), (16, "ada0", "ada99"));
     }
 
-    fn device(number: u8) -> DeviceId {
-        DeviceId::from([number; 16])
+    fn browser(number: u8) -> BrowserId {
+        BrowserId::from([number; 16])
     }
 
     fn address(number: u8) -> FactorRecord {
@@ -373,25 +374,25 @@ mod tests {
     fn least_recently_seen_browser_is_evicted() {
         let mut account = account();
 
-        assert!(account.renew_device(&[], device(1)) && !account.renew_device(&[device(1)], device(2)));
-        assert!(account.is_known_device(device(2)) && !account.is_known_device(device(1)), "the value is renewed");
+        assert!(account.renew_browser(&[], browser(1)) && !account.renew_browser(&[browser(1)], browser(2)));
+        assert!(account.is_known_browser(browser(2)) && !account.is_known_browser(browser(1)), "the value is renewed");
         for number in 3..=21 {
-            assert!(account.renew_device(&[device(99)], device(number)));
+            assert!(account.renew_browser(&[browser(99)], browser(number)));
         }
 
-        account.renew_device(&[device(2)], device(22));
-        account.renew_device(&[], device(23));
+        account.renew_browser(&[browser(2)], browser(22));
+        account.renew_browser(&[], browser(23));
         assert!(
-            account.is_known_device(device(22))
-                && account.is_known_device(device(23))
-                && !account.is_known_device(device(3))
+            account.is_known_browser(browser(22))
+                && account.is_known_browser(browser(23))
+                && !account.is_known_browser(browser(3))
         );
 
-        account.forget_devices_except(&[device(22), device(99)]);
-        assert!(account.is_known_device(device(22)) && !account.is_known_device(device(23)));
+        account.forget_browsers_except(&[browser(22), browser(99)]);
+        assert!(account.is_known_browser(browser(22)) && !account.is_known_browser(browser(23)));
 
-        account.forget_devices();
-        assert!(!account.is_known_device(device(22)));
+        account.forget_browsers();
+        assert!(!account.is_known_browser(browser(22)));
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use super::{AppPasswordId, FactorId, Timestamp, UserId};
+use super::{AdminTokenId, FactorId, Timestamp, UserId};
 
 /// How many used "This wasn't me" links are tracked. Older links become reusable, but can only revoke access.
 const MAX_REPORTS: usize = 32;
@@ -56,7 +56,7 @@ pub struct Issuer {
     pub change: ChangeNumber,
     /// The admin token that was used, if any. Version 0.2.0 did not record it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub token: Option<AppPasswordId>,
+    pub token: Option<AdminTokenId>,
 }
 
 /// Voids what a revoked admin token has issued. That the account no longer has a token says nothing, because expired
@@ -64,7 +64,7 @@ pub struct Issuer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct TokenWithdrawal {
     /// `None` stands for every token.
-    token: Option<AppPasswordId>,
+    token: Option<AdminTokenId>,
     /// The last change that is covered.
     through: ChangeNumber,
 }
@@ -145,7 +145,7 @@ impl ChangeHistory {
     }
 
     /// Voids the invitations and recovery links that were issued with an admin token.
-    pub(super) fn withdraw_token(&mut self, token: AppPasswordId) {
+    pub(super) fn withdraw_token(&mut self, token: AdminTokenId) {
         self.token_withdrawals.push(TokenWithdrawal { token: Some(token), through: self.latest });
         if self.token_withdrawals.len() > MAX_WITHDRAWALS {
             self.token_withdrawals.remove(0);
@@ -154,7 +154,7 @@ impl ChangeHistory {
     }
 
     /// Returns the admin token that was revoked last.
-    pub fn last_revoked_token(&self) -> Option<AppPasswordId> {
+    pub fn last_revoked_token(&self) -> Option<AdminTokenId> {
         self.token_withdrawals.last()?.token
     }
 
@@ -232,7 +232,7 @@ mod tests {
         let by_session = Issuer { account: [0; 16].into(), change: history.advance(NOW), token: None };
         let mut withdrawn = Vec::new();
         for number in 0..100 {
-            let token = AppPasswordId::from([number; 16]);
+            let token = AdminTokenId::from([number; 16]);
             withdrawn.push(Issuer { change: history.advance(NOW), token: Some(token), ..by_session });
             history.withdraw_token(token);
         }

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use serde::{Deserialize, Serialize};
 
 use super::{
-    DeviceHandle, DeviceId, EmailAddress, FactorId, HashedSessionId, Language, Refusal, SessionHandle, Timestamp,
+    BrowserId, DeviceHandle, EmailAddress, FactorId, HashedSessionId, Language, Refusal, SessionHandle, Timestamp,
     UserId,
 };
 
@@ -178,7 +178,7 @@ pub struct Browser {
     /// The browser and operating system.
     pub name: BrowserName,
     /// The ids from the device cookie, at most one per account.
-    pub devices: Vec<DeviceId>,
+    pub devices: Vec<BrowserId>,
     /// The accounts in which it may still be signed in, each with its handle there, newest first.
     pub accounts: Vec<(UserId, DeviceHandle)>,
     /// The preferred language for pages, and for emails to recipients without an account.

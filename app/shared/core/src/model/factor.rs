@@ -44,7 +44,8 @@ pub enum FactorLevel {
     /// A phishable factor (one-time or recovery code), or a security key that is not yet approved.
     Code,
     /// An approved security key, which is phishing-resistant.
-    Key,
+    #[serde(rename = "Key")]
+    Passkey,
 }
 
 impl FactorLevel {
@@ -58,7 +59,7 @@ impl FactorLevel {
         match number {
             0 | 1 => Self::Mail,
             2 => Self::Code,
-            _ => Self::Key,
+            _ => Self::Passkey,
         }
     }
 }

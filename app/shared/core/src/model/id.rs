@@ -110,12 +110,17 @@ id! {
 }
 
 id! {
-    /// A per-account browser id, used to recognise the browser at the next sign-in. Not a credential.
-    DeviceId
+    /// Identifies an admin token within its account. Not a credential.
+    AdminTokenId
 }
 
 id! {
-    /// Names a browser or a program within its account. Unlike a [`DeviceId`], it survives sign-ins. Not a credential.
+    /// A per-account browser id, used to recognise the browser at the next sign-in. Not a credential.
+    BrowserId
+}
+
+id! {
+    /// Names a browser or a program within its account. Unlike a [`BrowserId`], it survives sign-ins. Not a credential.
     DeviceHandle
 }
 
@@ -124,7 +129,7 @@ id! {
     GrantId
 }
 
-impl DeviceId {
+impl BrowserId {
     /// Returns whether both device ids have the same four-byte account prefix.
     pub fn has_same_account(&self, other: &Self) -> bool {
         self.0.first_chunk::<4>() == other.0.first_chunk::<4>()

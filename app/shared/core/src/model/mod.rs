@@ -19,9 +19,9 @@ mod factor;
 pub mod host;
 mod id;
 mod invitation;
-mod key_error;
 mod language;
 mod organisation;
+mod passkey_error;
 pub mod pasted_text;
 mod refusal;
 mod request_field;
@@ -57,13 +57,13 @@ pub use enrolment_window::EnrolmentWindow;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorLevel, FactorRecord, FactorState, Provenance};
 pub use id::{
-    ApiKeyId, AppPasswordId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, HashedSessionId, IdError,
-    QuorumId, SessionHandle, UserId,
+    AdminTokenId, ApiKeyId, AppPasswordId, BrowserId, DeviceHandle, DrillId, FactorId, GrantId, GroupId,
+    HashedSessionId, IdError, QuorumId, SessionHandle, UserId,
 };
 pub use invitation::PendingInvitation;
-pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
 pub use organisation::*;
+pub use passkey_error::PasskeyError;
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
 pub use request_field::RequestField;
 pub use secret::Secret;

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{AddressError, FactorId, FactorKind, KeyResponseError, RequestField, Timestamp};
+use super::{AddressError, FactorId, FactorKind, PasskeyError, RequestField, Timestamp};
 
 /// The reason a request was rejected, in terms that features share.
 ///
@@ -65,9 +65,9 @@ pub enum Refusal {
         limit: SendLimit,
     },
     /// The security key's registration response is invalid.
-    BadRegistration(KeyResponseError),
+    BadRegistration(PasskeyError),
     /// The security key's assertion is invalid.
-    BadAssertion(KeyResponseError),
+    BadAssertion(PasskeyError),
     /// The signature counter of a security key did not increase, so the key may have been copied.
     Cloned {
         /// The security key's factor id.
@@ -176,9 +176,7 @@ impl Refusal {
             Self::NoPendingCode => "no-code",
             Self::CodeVoid { .. } => "code-void",
             Self::SendTooSoon { .. } | Self::TooManySends { .. } => "too-many-sends",
-            Self::BadRegistration(KeyResponseError::Malformed) | Self::BadAssertion(KeyResponseError::Malformed) => {
-                "malformed"
-            }
+            Self::BadRegistration(PasskeyError::Malformed) | Self::BadAssertion(PasskeyError::Malformed) => "malformed",
             Self::BadRegistration(_) | Self::BadAssertion(_) => "key-refused",
             Self::Cloned { .. } => "key-cloned",
             Self::TooManyCredentials => "too-many-keys",

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{BrowserName, DeviceHandle, DeviceId, SessionHandle, Timestamp};
+use super::{BrowserId, BrowserName, DeviceHandle, SessionHandle, Timestamp};
 
 /// The maximum number of trusted browsers per account. The oldest is evicted first.
 const MAX_TRUSTED_BROWSERS: usize = 20;
@@ -15,7 +15,7 @@ pub struct TrustedBrowser {
     /// The session in which the browser was trusted. Used only as the entry's id.
     pub session: SessionHandle,
     /// The id in the browser's device cookie. Every sign-in replaces it.
-    pub device: DeviceId,
+    pub device: BrowserId,
     /// The browser's handle at its last sign-in. `None` in records of version 0.1.0.
     #[serde(default)]
     pub handle: Option<DeviceHandle>,
@@ -49,7 +49,7 @@ impl TrustedBrowsers {
     }
 
     /// Rotates a browser's device id from `cookie_ids` to `new_id`, and records its current handle.
-    pub fn renew(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId, handle: DeviceHandle, now: Timestamp) {
+    pub fn renew(&mut self, cookie_ids: &[BrowserId], new_id: BrowserId, handle: DeviceHandle, now: Timestamp) {
         for browser in self.0.iter_mut().filter(|browser| cookie_ids.contains(&browser.device)) {
             browser.device = new_id;
             browser.handle = Some(handle);
@@ -83,7 +83,7 @@ mod tests {
         let since = Timestamp::from_secs(since);
         TrustedBrowser {
             session: SessionHandle::from([number; 16]),
-            device: DeviceId::from([number; 16]),
+            device: BrowserId::from([number; 16]),
             handle: None,
             browser: BrowserName::default(),
             since,
@@ -107,11 +107,11 @@ mod tests {
     fn trust_survives_id_rotation_and_oldest_browser_is_evicted() {
         let mut browsers = TrustedBrowsers::default();
         (1..=21).for_each(|number| browsers.add(browser(number, 1_000)));
-        let new_id = DeviceId::from([99; 16]);
+        let new_id = BrowserId::from([99; 16]);
         let now = Timestamp::from_secs(2_000);
-        browsers.renew(&[DeviceId::from([2; 16])], new_id, DeviceHandle::from([2; 16]), now);
+        browsers.renew(&[BrowserId::from([2; 16])], new_id, DeviceHandle::from([2; 16]), now);
 
-        let devices: Vec<DeviceId> = browsers.live(TTL, now).map(|browser| browser.device).collect();
+        let devices: Vec<BrowserId> = browsers.live(TTL, now).map(|browser| browser.device).collect();
         assert_eq!((devices.len(), devices[0]), (20, new_id));
 
         browsers.remove(SessionHandle::from([2; 16]));

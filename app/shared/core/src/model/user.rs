@@ -68,7 +68,8 @@ pub struct SessionOrigin {
     /// The network from which the session was last used.
     pub network: String,
     /// Whether the second factor was skipped because the browser was trusted.
-    pub is_remembered: bool,
+    #[serde(rename = "is_remembered")]
+    pub is_trusted_browser: bool,
     /// Whether the sign-in redeemed a recovery link.
     pub is_recovery: bool,
     /// Who has issued that link, until the session adds a second factor.
@@ -204,7 +205,7 @@ impl User {
     }
 
     /// Returns whether a usable security key is waiting for approval.
-    pub fn has_waiting_key(&self) -> bool {
+    pub fn has_waiting_passkey(&self) -> bool {
         self.factors.iter().any(|factor| factor.provenance.needs_approval)
     }
 

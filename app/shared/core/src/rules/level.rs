@@ -9,7 +9,7 @@ pub const EMAIL_CODE: u8 = FactorLevel::Mail.number();
 /// The level that any second factor gives.
 pub const SECOND_FACTOR: u8 = FactorLevel::Code.number();
 /// The level that a passkey or a security key gives.
-pub const PASSKEY: u8 = FactorLevel::Key.number();
+pub const PASSKEY: u8 = FactorLevel::Passkey.number();
 
 /// An authentication level, from 0 (unauthenticated) to 3 (phishing-resistant).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -36,15 +36,15 @@ impl Level {
     }
 
     /// Returns the level of an account's session: 1 for email alone, if the account has no second factor; 2 for email
-    /// and a code, or for email in a trusted browser (`is_remembered`); 3 for email and a security key, or for a
+    /// and a code, or for email in a trusted browser (`is_trusted_browser`); 3 for email and a security key, or for a
     /// passkey alone. A key that is waiting for approval counts as a code. While the second factor is outstanding, the
     /// level is 0 and grants nothing.
-    pub fn for_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
+    pub fn for_account(proofs: &[Proof], has_second_factor: bool, is_trusted_browser: bool) -> Self {
         match Self::for_visitor(proofs) {
             _ if proofs.iter().any(|proof| proof.is_passkey_sign_in) => {
                 Self(proofs.iter().map(|proof| proof.level.number()).max().unwrap_or_default())
             }
-            Self(1) if has_second_factor && is_remembered => Self(2),
+            Self(1) if has_second_factor && is_trusted_browser => Self(2),
             Self(1) if has_second_factor => Self::NONE,
             level => level,
         }
@@ -54,7 +54,7 @@ impl Level {
     /// key. It is for display only and grants nothing.
     pub(crate) fn for_visitor(proofs: &[Proof]) -> Self {
         let passed = |factor_level| proofs.iter().any(|proof| proof.level == factor_level);
-        match (passed(FactorLevel::Mail), passed(FactorLevel::Code), passed(FactorLevel::Key)) {
+        match (passed(FactorLevel::Mail), passed(FactorLevel::Code), passed(FactorLevel::Passkey)) {
             (false, _, _) => Self(0),
             (true, false, false) => Self(1),
             (true, true, false) => Self(2),
@@ -83,11 +83,11 @@ mod tests {
         };
 
         assert_eq!(level(&[]), 0);
-        assert_eq!(level(&[FactorLevel::Code, FactorLevel::Key]), 0);
+        assert_eq!(level(&[FactorLevel::Code, FactorLevel::Passkey]), 0);
         assert_eq!(level(&[FactorLevel::Mail]), 1);
         assert_eq!(level(&[FactorLevel::Code, FactorLevel::Mail]), 2);
-        assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Code, FactorLevel::Key]), 3);
-        assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Key]), 3);
+        assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Code, FactorLevel::Passkey]), 3);
+        assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Passkey]), 3);
     }
 
     #[test]
@@ -105,9 +105,9 @@ mod tests {
         assert_eq!(level(&[FactorLevel::Mail], false), 1);
         assert_eq!(level(&[FactorLevel::Mail], true), 0);
         assert_eq!(level(&[FactorLevel::Mail, FactorLevel::Code], true), 2);
-        assert_eq!(level(&[FactorLevel::Key], true), 0);
+        assert_eq!(level(&[FactorLevel::Passkey], true), 0);
 
-        let passkey = Proof { is_passkey_sign_in: true, ..proof(FactorLevel::Key) };
+        let passkey = Proof { is_passkey_sign_in: true, ..proof(FactorLevel::Passkey) };
         assert_eq!(Level::for_account(std::slice::from_ref(&passkey), true, false).number(), 3);
         assert_eq!(Level::for_visitor(&[passkey]).number(), 0);
 

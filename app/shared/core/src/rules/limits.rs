@@ -55,14 +55,14 @@ pub const MAX_APPS: usize = 5;
 pub const MAX_APP_PASSWORDS: usize = 20;
 
 /// Maximum number of security keys per account or MFA API user.
-pub const MAX_KEYS: usize = 20;
+pub const MAX_PASSKEYS: usize = 20;
 
 /// Maximum number of security keys per anonymous visitor. Kept low to limit unauthenticated storage use.
-pub(crate) const MAX_VISITOR_KEYS: usize = 10;
+pub(crate) const MAX_VISITOR_PASSKEYS: usize = 10;
 
 /// Returns the maximum number of security keys for a browser session.
 pub const fn max_keys(is_signed_in: bool) -> usize {
-    if is_signed_in { MAX_KEYS } else { MAX_VISITOR_KEYS }
+    if is_signed_in { MAX_PASSKEYS } else { MAX_VISITOR_PASSKEYS }
 }
 
 /// Throttle policy for visitors and accounts: 5 attempts, then exponential backoff from 30 seconds to 15 minutes, and

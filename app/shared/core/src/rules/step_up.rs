@@ -23,9 +23,9 @@ mod tests {
 
     #[test]
     fn verification_stays_fresh_for_exactly_ten_minutes() {
-        let proofs = [proof(FactorLevel::Key, 1_000), proof(FactorLevel::Code, 1_100)];
+        let proofs = [proof(FactorLevel::Passkey, 1_000), proof(FactorLevel::Code, 1_100)];
         let levels = [1_600_000, 1_600_001, 1_700_001]
             .map(|now| level_within(MAX_PROOF_AGE, &proofs, Timestamp::from_millis(now)));
-        assert_eq!(levels, [Some(FactorLevel::Key), Some(FactorLevel::Code), None]);
+        assert_eq!(levels, [Some(FactorLevel::Passkey), Some(FactorLevel::Code), None]);
     }
 }

@@ -4,7 +4,7 @@ use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::{email_code, is_second_factor};
 use postern_core::model::{
-    Account, AppPasswordId, ChangeNumber, EmailAddress, FactorId, Refusal, Session, SessionContext, SessionHandle,
+    Account, AdminTokenId, ChangeNumber, EmailAddress, FactorId, Refusal, Session, SessionContext, SessionHandle,
     Timestamp, User, UserId,
 };
 
@@ -47,7 +47,7 @@ pub(crate) struct Derived {
     pub(super) last_report: Option<ChangeNumber>,
     pub(super) role: Option<RoleAccess>,
     pub(super) last_withdrawal: Option<ChangeNumber>,
-    pub(super) last_revoked_token: Option<AppPasswordId>,
+    pub(super) last_revoked_token: Option<AdminTokenId>,
 }
 
 impl Derived {

@@ -1,7 +1,7 @@
 //! Emails the owners of app passwords and admin tokens that expire soon.
 
 use postern_core::engine::InternalError;
-use postern_core::model::{Account, AppPasswordId, UserId};
+use postern_core::model::{Account, UserId};
 
 use super::addresses::address_of;
 use super::tables;
@@ -50,11 +50,11 @@ pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserI
     .await
 }
 
-fn mark_announced(account: &mut Account, id: AppPasswordId) {
+fn mark_announced(account: &mut Account, id: [u8; 16]) {
     for password in &mut account.organisation.app_passwords {
-        password.is_expiry_announced |= password.id == id;
+        password.is_expiry_announced |= *password.id.as_bytes() == id;
     }
     for token in account.organisation.role.iter_mut().flat_map(|grant| &mut grant.tokens) {
-        token.is_expiry_announced |= token.id == id;
+        token.is_expiry_announced |= *token.id.as_bytes() == id;
     }
 }

@@ -1,6 +1,6 @@
 //! Checks the names that people choose for themselves and for their factors, and the notes of inviters.
 
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::typed_text::{contains_link, display_name};
 use postern_core::model::{Refusal, RequestField};
 
@@ -42,5 +42,5 @@ pub fn checked_note(note: &str) -> Result<String, Refusal> {
 
 /// A phisher could otherwise show the owner the approval code of his key, which she then reads to an admin.
 fn checked_text(text: &str, max_chars: usize) -> Option<String> {
-    display_name(text, max_chars).ok().filter(|text| !security_key::resembles_approval_code(text))
+    display_name(text, max_chars).ok().filter(|text| !passkey::resembles_approval_code(text))
 }

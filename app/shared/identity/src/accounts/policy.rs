@@ -86,8 +86,8 @@ impl AccountPolicy {
     }
 
     /// Returns whether a key that only codes authorise would wait for approval.
-    pub fn new_key_needs_approval(&self, id: UserId, user: &User, now: Timestamp) -> bool {
-        assurance::new_key_needs_approval(user, self.needs_level_3(id, user), now)
+    pub fn new_passkey_needs_approval(&self, id: UserId, user: &User, now: Timestamp) -> bool {
+        assurance::new_passkey_needs_approval(user, self.needs_level_3(id, user), now)
     }
 
     /// Opens the window of an account that has joined a group which needs level 3, whoever has put it there.

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use postern_core::engine::{InternalError, RecordKey, Result, Transaction};
 use postern_core::model::{
-    Browser, DeviceHandle, DeviceId, Email, EmailAddress, Timestamp, User, UserId, UserName, normalized_login_name,
+    Browser, BrowserId, DeviceHandle, Email, EmailAddress, Timestamp, User, UserId, UserName, normalized_login_name,
 };
 use postern_core::port::{LoadedRecord, Revision};
 
@@ -34,9 +34,9 @@ pub struct FoundAccount {
 
 impl FoundAccount {
     /// Returns the id under which the account remembers a browser.
-    pub fn known_device(&self, browser: &Browser) -> Option<DeviceId> {
+    pub fn known_browser(&self, browser: &Browser) -> Option<BrowserId> {
         let account = self.user.account.as_ref()?;
-        browser.devices.iter().copied().find(|device| account.is_known_device(*device))
+        browser.devices.iter().copied().find(|device| account.is_known_browser(*device))
     }
 
     fn if_it_has(self, address: &EmailAddress) -> Result<Option<Self>, InternalError> {

@@ -10,7 +10,7 @@ use std::time::Duration;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::{self, address_of};
-use postern_core::factor::security_key;
+use postern_core::factor::passkey;
 use postern_core::model::{DirectoryLink, Refusal, Timestamp, User, UserId, UserName};
 use postern_core::seal::LookupKey;
 
@@ -241,5 +241,5 @@ fn restorable_addresses(user: &User, now: Timestamp) -> impl Iterator<Item = (St
 
 /// Returns the credential IDs of the user's readable security keys, including suspended ones.
 pub(super) fn credentials(user: &User) -> impl Iterator<Item = Vec<u8>> {
-    user.all_factors().filter_map(security_key::State::of).map(|key| key.credential_id)
+    user.all_factors().filter_map(passkey::State::of).map(|key| key.credential_id)
 }

@@ -364,7 +364,7 @@ pub const fn epoch_day(at: Timestamp) -> i64 {
 mod tests {
     use super::*;
     use crate::audit::detail::dropped_events;
-    use crate::audit::event::{Actor, Subject};
+    use crate::audit::event::{Actor, AuditSubject};
 
     /// Adds an event of this second, and returns the index of its chain and its id.
     fn add(head: &mut Head, action: Action, secs: i64) -> (usize, String) {
@@ -416,7 +416,7 @@ mod tests {
     fn change_is_self_service_only_if_it_is_the_owners_and_needs_no_role() {
         let class = |action, subject: u8| {
             let actor = Actor { kind: ActorKind::Session, id: Some([1; 16].into()), ..Actor::ANONYMOUS };
-            let subject = Some(Subject { id: [subject; 16].into(), user_name: String::new() });
+            let subject = Some(AuditSubject { id: [subject; 16].into(), user_name: String::new() });
             Class::of(&AuditEvent { actor, subject, ..AuditEvent::sample(action, 1) })
         };
 

@@ -1,6 +1,6 @@
 //! Audit events and their exported form.
 
-use postern_core::model::{AppPasswordId, EmailAddress, EventKind, FactorKind, Timestamp, User, UserId};
+use postern_core::model::{AdminTokenId, EmailAddress, EventKind, FactorKind, Timestamp, User, UserId};
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 use utoipa::ToSchema;
@@ -205,14 +205,14 @@ impl From<EventKind> for Action {
 
 /// The account that an event is about. Its user name is never reused, so it stays meaningful after a deletion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Subject {
+pub struct AuditSubject {
     /// The id of the account, which may no longer exist.
     pub id: UserId,
     /// The user name at the time of the event.
     pub user_name: String,
 }
 
-impl Subject {
+impl AuditSubject {
     /// Returns `None` unless the user is an account.
     pub fn new(id: UserId, user: &User) -> Option<Self> {
         user.account.as_ref().map(|account| Self { id, user_name: account.user_name.to_string() })
@@ -279,7 +279,7 @@ pub struct Actor {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActorToken {
     /// The public part of the token.
-    pub id: AppPasswordId,
+    pub id: AdminTokenId,
     /// The name that its owner gave it.
     pub name: String,
 }
@@ -309,7 +309,7 @@ pub struct AuditEvent {
     /// Who caused the event.
     pub actor: Actor,
     /// The account that the event is about, which can differ from the actor's.
-    pub subject: Option<Subject>,
+    pub subject: Option<AuditSubject>,
     /// The lower-case name of an application, or its host if it is in the rules file.
     pub application: Option<String>,
     /// Events of version 0.1.0 have only the name.
@@ -343,7 +343,7 @@ impl AuditEvent {
     /// Sets the subject, or clears it if `user` is a visitor.
     #[must_use]
     pub fn about(self, id: UserId, user: &User) -> Self {
-        Self { subject: Subject::new(id, user), ..self }
+        Self { subject: AuditSubject::new(id, user), ..self }
     }
 
     /// Sets the name and the id of the application.

@@ -110,14 +110,17 @@ fn without_details(event: AuditEvent) -> AuditEvent {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::audit::event::{Action, Subject};
+    use crate::audit::event::{Action, AuditSubject};
 
     fn failure(network: usize) -> AuditEvent {
         AuditEvent { network: Some(network.to_string()), ..AuditEvent::sample(Action::SignInFailed, 1) }
     }
 
     fn failure_of(account: u8, network: usize) -> AuditEvent {
-        AuditEvent { subject: Some(Subject { id: [account; 16].into(), user_name: String::new() }), ..failure(network) }
+        AuditEvent {
+            subject: Some(AuditSubject { id: [account; 16].into(), user_name: String::new() }),
+            ..failure(network)
+        }
     }
 
     #[test]

@@ -35,8 +35,8 @@ pub use backup::{AuditSnapshot, is_taken_from_backup, update_head};
 pub use chain::{DailyCounts, epoch_day};
 pub use difference::AuditDifference;
 pub use event::{
-    Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, AuditedApplication, Subject, current_request_id,
-    time_of_id, with_request_id,
+    Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, AuditSubject, AuditedApplication,
+    current_request_id, time_of_id, with_request_id,
 };
 pub use failures::merge_failures;
 pub use filter::{ApplicationFilter, AuditFilter, TextSearch};

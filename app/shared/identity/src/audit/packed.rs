@@ -6,7 +6,7 @@ use postern_core::model::{EmailAddress, FactorKind, Timestamp};
 use serde::{Deserialize, Serialize};
 use serde_bytes::{ByteArray, ByteBuf};
 
-use super::event::{Action, Actor, ActorKind, ActorToken, AuditEvent, Subject};
+use super::event::{Action, Actor, ActorKind, ActorToken, AuditEvent, AuditSubject};
 use super::value::AuditValue;
 
 /// An encoded event. It is stored as it was hashed, even if the format grows.
@@ -72,7 +72,7 @@ impl PackedEvent {
         let actor = event.actor;
         let id = decode_hex(&event.id)?;
         let is_actor =
-            |subject: &Subject| actor.id == Some(subject.id) && actor.name.as_ref() == Some(&subject.user_name);
+            |subject: &AuditSubject| actor.id == Some(subject.id) && actor.name.as_ref() == Some(&subject.user_name);
         let is_about_actor = event.subject.as_ref().is_some_and(is_actor);
         let subject = event.subject.filter(|_| !is_about_actor);
 
@@ -110,9 +110,9 @@ impl PackedEvent {
             token: fields.actor_token.map(|(id, name)| ActorToken { id: id.into_array().into(), name }),
         };
         let subject = if fields.is_about_actor {
-            actor.id.zip(actor.name.clone()).map(|(id, user_name)| Subject { id, user_name })
+            actor.id.zip(actor.name.clone()).map(|(id, user_name)| AuditSubject { id, user_name })
         } else {
-            fields.subject.map(|(id, user_name)| Subject { id: id.into_array().into(), user_name })
+            fields.subject.map(|(id, user_name)| AuditSubject { id: id.into_array().into(), user_name })
         };
 
         Some(AuditEvent {
@@ -169,7 +169,7 @@ mod tests {
                 name: Some("ada".to_owned()),
                 token: Some(ActorToken { id: [2; 16].into(), name: "Reports".to_owned() }),
             },
-            subject: Some(Subject { id: [3; 16].into(), user_name: "bob".to_owned() }),
+            subject: Some(AuditSubject { id: [3; 16].into(), user_name: "bob".to_owned() }),
             application: Some("wiki".to_owned()),
             application_id: Some("3f".repeat(16)),
             factor: Some(FactorKind::new("totp")),
@@ -182,7 +182,7 @@ mod tests {
             values: vec![AuditValue::change("level", Some("2"), Some("3"))],
             ..bare.clone()
         };
-        let subject = Some(Subject { id: [1; 16].into(), user_name: "ada".to_owned() });
+        let subject = Some(AuditSubject { id: [1; 16].into(), user_name: "ada".to_owned() });
         let about_actor = AuditEvent { subject, ..full.clone() };
         let declared = AuditEvent { application_id: Some("3F".repeat(16)), ..full.clone() };
 

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use postern_core::assurance;
-use postern_core::model::{AdminToken, AppPassword, AppPasswordId, Timestamp, User};
+use postern_core::model::{AdminToken, AppPassword, Timestamp, User};
 
 use super::template::ExpiringKind;
 
@@ -17,7 +17,8 @@ const IN_USE_PERIOD: Duration = Duration::from_hours(100 * 24);
 /// A credential that has been used, and whose expiry has not been announced.
 pub(crate) struct ExpiringCredential {
     pub kind: ExpiringKind,
-    pub id: AppPasswordId,
+    /// The bytes of the id of the app password or the admin token.
+    pub id: [u8; 16],
     pub name: String,
     /// Ends when the credential expires.
     pub notice_period: Range<Timestamp>,
@@ -31,7 +32,7 @@ impl ExpiringCredential {
         let passwords = passwords.filter(|password| !password.is_expiry_announced);
 
         let tokens = user.admin_tokens().iter().filter(|token| !token.is_expiry_announced);
-        let tokens = tokens.filter(|token| assurance::is_confirmed_for_role(user, token.key));
+        let tokens = tokens.filter(|token| assurance::is_console_passkey(user, token.key));
 
         passwords.filter_map(Self::of_app_password).chain(tokens.filter_map(Self::of_admin_token))
     }
@@ -42,7 +43,7 @@ impl ExpiringCredential {
 
         Some(Self {
             kind: ExpiringKind::AppPassword,
-            id: password.id,
+            id: *password.id.as_bytes(),
             name: password.name.clone(),
             notice_period: notice_period(Some(password.created_at), expires_at),
             last_used_at: Some(last_use.at),
@@ -55,7 +56,7 @@ impl ExpiringCredential {
 
         may_have_been_used.then(|| Self {
             kind: ExpiringKind::AdminToken,
-            id: token.id,
+            id: *token.id.as_bytes(),
             name: token.name.clone(),
             notice_period: notice_period(token.created_at, token.expires_at),
             last_used_at: token.last_used_at,

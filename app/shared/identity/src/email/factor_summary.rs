@@ -1,6 +1,6 @@
 //! Sign-in methods as notifications, reports and recoveries identify them: by their kind and by when they were added.
 
-use postern_core::factor::{hotp, recovery_codes, security_key, totp};
+use postern_core::factor::{hotp, passkey, recovery_codes, totp};
 use postern_core::model::{FactorId, FactorKind, FactorRecord, Timestamp, User};
 use serde::{Deserialize, Serialize};
 
@@ -40,7 +40,7 @@ impl FactorSummary {
     /// Returns the name of its kind in the current language.
     pub fn kind_name(&self) -> String {
         match &self.kind {
-            kind if *kind == security_key::KIND => t!("mail-method", "passkey"),
+            kind if *kind == passkey::KIND => t!("mail-method", "passkey"),
             kind if *kind == totp::KIND => t!("mail-method", "app"),
             kind if *kind == hotp::KIND => t!("mail-method", "token"),
             kind if *kind == recovery_codes::KIND => t!("mail-method", "codes"),

@@ -15,7 +15,7 @@ use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{RESEND_INTERVAL, address_of};
 use postern_core::metrics;
 use postern_core::model::{
-    ApiKeyId, DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, ServiceRequest, Timestamp,
+    ApiKeyId, BrowserId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, ServiceRequest, Timestamp,
 };
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
@@ -447,12 +447,12 @@ impl EmailQueue {
     ///
     /// # Errors
     /// Fails with [`Refusal::TooManySends`] if the device is over its limit.
-    pub async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
+    pub async fn count_device_send(&self, to: &EmailAddress, device: BrowserId, now: Timestamp) -> Result<()> {
         self.count_against_limits(vec![self.device_limit(to, device)], now).await
     }
 
     /// Returns the rate limit of a browser that the recipient's account knows.
-    pub fn device_limit(&self, to: &EmailAddress, device: DeviceId) -> Limit {
+    pub fn device_limit(&self, to: &EmailAddress, device: BrowserId) -> Limit {
         let key = tables::sends_from_device(&self.backend.lookup, to, device);
         (SendLimit::AddressAndDevice, key, PER_ADDRESS_AND_DEVICE)
     }

@@ -4,7 +4,7 @@
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{
-    ApiKeyId, DeviceId, Email, EmailAddress, EventKind, Network, SessionHandle, SubjectId, Timestamp, User,
+    ApiKeyId, BrowserId, Email, EmailAddress, EventKind, Network, SessionHandle, SubjectId, Timestamp, User,
 };
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
@@ -71,7 +71,7 @@ pub(super) fn sends_from_network(lookup: &LookupKey, to: &EmailAddress, network:
 }
 
 /// The window of the emails that a returning browser has requested for a mailbox.
-pub(super) fn sends_from_device(lookup: &LookupKey, to: &EmailAddress, device: DeviceId) -> Key {
+pub(super) fn sends_from_device(lookup: &LookupKey, to: &EmailAddress, device: BrowserId) -> Key {
     Key::new(lookup.name("address and device", &format!("{} {device}", to.without_subaddress())), "sends")
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::factor::{security_key, totp};
+use postern_core::factor::{passkey, totp};
 use postern_core::model::{
     ApiKey, BrowserName, Email, EmailAddress, EventKind, EventSource, FactorRecord, Language, Role, TimeZone,
     Timestamp, User,
@@ -79,7 +79,7 @@ fn changes() -> [AccountChange; 30] {
         FactorSummary::new(&User::default(), &record)
     };
     let app = || factor(totp::KIND);
-    let key = || factor(security_key::KIND);
+    let key = || factor(passkey::KIND);
     [
         AccountChange::FactorAdded { factor: app(), provider: None, is_before_codes: true, is_welcome: true },
         AccountChange::FactorAdded {

@@ -183,7 +183,7 @@ impl People {
         let mut coverage = Coverage::default();
         for (_, row) in rows(&self.repository.refresh().await?) {
             match (row.standing.state, row.standing.strongest) {
-                (LifecycleState::Active, FactorLevel::Key) => coverage.with_key += 1,
+                (LifecycleState::Active, FactorLevel::Passkey) => coverage.with_key += 1,
                 (LifecycleState::Active, FactorLevel::Code) => coverage.with_code += 1,
                 (LifecycleState::Active, FactorLevel::Mail) => coverage.not_enrolled += 1,
                 (LifecycleState::Disabled, _) => coverage.disabled += 1,

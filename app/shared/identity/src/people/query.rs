@@ -72,7 +72,7 @@ impl StatusFilter {
             Self::NotEnrolled => state == LifecycleState::Active && strongest == FactorLevel::Mail,
             Self::HasRole => row.has_role,
             Self::Rejected => state == LifecycleState::Invited && row.is_rejected,
-            Self::KeyWaiting => state == LifecycleState::Active && row.has_waiting_key,
+            Self::KeyWaiting => state == LifecycleState::Active && row.has_waiting_passkey,
             Self::EndingSoon => row.has_ended(now + END_DATE_NOTICE) && row.status(now) != AccountStatus::Disabled,
         }
     }

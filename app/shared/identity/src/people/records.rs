@@ -39,7 +39,7 @@ pub struct PersonRow {
     pub has_role: bool,
     /// Whether a security key is waiting for approval.
     #[serde(default, rename = "has_unapproved_key")]
-    pub has_waiting_key: bool,
+    pub has_waiting_passkey: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
     /// When that invitation expires, if it was sent.
@@ -93,7 +93,7 @@ impl PersonRow {
             standing: standing(user),
             ends_at: account.ends_at,
             has_role: account.organisation.role.is_some(),
-            has_waiting_key: user.has_waiting_key(),
+            has_waiting_passkey: user.has_waiting_passkey(),
             has_invitation: invitation.is_some(),
             invitation_expires_at: invitation.filter(|it| !it.is_unsent).map(|it| it.expires_at),
             is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),
@@ -151,8 +151,8 @@ fn standing(user: &User) -> Standing {
 
 /// Returns the level of the best factor that the account can use.
 pub fn strongest_factor(user: &User) -> FactorLevel {
-    if !assurance::kinds_with_level(user, FactorLevel::Key).is_empty() {
-        FactorLevel::Key
+    if !assurance::kinds_with_level(user, FactorLevel::Passkey).is_empty() {
+        FactorLevel::Passkey
     } else if has_second_factor(user) {
         FactorLevel::Code
     } else {

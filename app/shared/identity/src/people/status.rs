@@ -82,7 +82,7 @@ impl Serialize for Standing {
             (LifecycleState::Invited, _) => "Invited",
             (LifecycleState::Active, FactorLevel::Mail) => "NotEnrolled",
             (LifecycleState::Active, FactorLevel::Code) => "WithCode",
-            (LifecycleState::Active, FactorLevel::Key) => "WithKey",
+            (LifecycleState::Active, FactorLevel::Passkey) => "WithKey",
             (LifecycleState::Disabled, _) => "Disabled",
         })
     }
@@ -94,7 +94,7 @@ impl<'de> Deserialize<'de> for Standing {
             "Invited" => (LifecycleState::Invited, FactorLevel::Mail),
             "NotEnrolled" => (LifecycleState::Active, FactorLevel::Mail),
             "WithCode" => (LifecycleState::Active, FactorLevel::Code),
-            "WithKey" => (LifecycleState::Active, FactorLevel::Key),
+            "WithKey" => (LifecycleState::Active, FactorLevel::Passkey),
             "Disabled" => (LifecycleState::Disabled, FactorLevel::Mail),
             _ => return Err(D::Error::custom("unknown standing")),
         };

@@ -10,7 +10,7 @@ use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditedApplication};
 
 /// An access to an application, for the audit log.
 #[derive(Clone, Copy)]
-pub struct ApplicationAccess<'a> {
+pub struct ApplicationUse<'a> {
     /// The application that was opened.
     pub application: &'a AuditedApplication,
     /// How the account was authenticated.
@@ -30,7 +30,7 @@ impl SessionService {
     pub async fn record_access(
         &self,
         state: &mut SessionState,
-        access: ApplicationAccess<'_>,
+        access: ApplicationUse<'_>,
         remember: impl Fn(&mut User) -> bool,
     ) -> Result<(), InternalError> {
         let now = state.now;

@@ -2,10 +2,10 @@
 
 use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::model::{
-    Browser, DeviceHandle, DeviceId, EventKind, Network, SessionContext, SessionOrigin, User, UserId,
+    Browser, BrowserId, DeviceHandle, EventKind, Network, SessionContext, SessionOrigin, User, UserId,
 };
 
-use super::device_id;
+use super::browser_id;
 use super::service::SessionService;
 use crate::audit::{Action, Actor, AuditedApplication};
 
@@ -16,7 +16,7 @@ const MAX_SIGN_INS: usize = 8;
 #[derive(Clone, Copy)]
 pub struct SignInDevice {
     /// The new id for the device cookie.
-    pub id: DeviceId,
+    pub id: BrowserId,
     /// Identifies the browser within this account.
     pub handle: DeviceHandle,
 }
@@ -26,15 +26,16 @@ impl SessionService {
     /// that a copy of its cookies becomes another device once either has signed in again. The handle must also still
     /// have a live session or grants, so that a copy of the accounts cookie ends nothing that follows a sign-out.
     pub async fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> Result<SignInDevice, InternalError> {
-        let device_id = device_id::issue(&self.backend.lookup, id, self.backend.entropy.id());
+        let browser_id = browser_id::issue(&self.backend.lookup, id, self.backend.entropy.id());
 
-        let is_known = user.account.as_ref().is_some_and(|it| browser.devices.iter().any(|id| it.is_known_device(*id)));
+        let is_known =
+            user.account.as_ref().is_some_and(|it| browser.devices.iter().any(|id| it.is_known_browser(*id)));
         let last = browser.accounts.iter().find(|(account, _)| *account == id).map(|(_, handle)| *handle);
         let handle = match last {
             Some(handle) if is_known && self.is_in_use(id, user, handle).await? => handle,
             _ => self.backend.entropy.id(),
         };
-        Ok(SignInDevice { id: device_id, handle })
+        Ok(SignInDevice { id: browser_id, handle })
     }
 
     /// Returns whether a device has a live session or grants. A corrupt list of grants counts as empty.

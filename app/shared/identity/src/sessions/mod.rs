@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `service` | [`SessionService`]: beginning, loading and ending a session |
 //! | `sign_in` | a pending sign-in, and the session that it opens |
-//! | `devices`, `device_id` | recognising a browser, and signing it out without a session |
+//! | `devices`, `browser_id` | recognising a browser, and signing it out without a session |
 //! | `application_access` | auditing the first access to an application |
 //! | `state` | what a session knows about its user |
 //! | `repository`, `cleanup`, `tables` | a session's own record, and those that end with it |
@@ -13,8 +13,8 @@
 //! [`end_sessions`](postern_core::assurance::end_sessions) does, and lists what else ends on each occasion.
 
 mod application_access;
+mod browser_id;
 mod cleanup;
-mod device_id;
 mod devices;
 mod repository;
 mod service;
@@ -22,7 +22,7 @@ mod sign_in;
 mod state;
 pub mod tables;
 
-pub use application_access::ApplicationAccess;
+pub use application_access::ApplicationUse;
 pub use devices::SignInDevice;
 pub use repository::StoreSessionRecords;
 pub use service::SessionService;

@@ -8,7 +8,7 @@ use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::metrics;
 use postern_core::model::{
-    DeviceId, EventKind, Network, Refusal, Session, SessionContext, SessionHandle, SessionKind, Timestamp,
+    BrowserId, EventKind, Network, Refusal, Session, SessionContext, SessionHandle, SessionKind, Timestamp,
     TrustedBrowser, User, UserId,
 };
 use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
@@ -17,7 +17,7 @@ use postern_core::rules::{SESSION_LIFETIME, limits};
 
 use super::state::SessionState;
 use super::tables::returning_browser_sessions;
-use super::{cleanup, device_id};
+use super::{browser_id, cleanup};
 use crate::accounts::{
     AccountEditor, AccountPolicy, AuthEvent, UserRepository, check_session, is_superseded, log, tables,
 };
@@ -45,13 +45,13 @@ impl SessionService {
     /// # Errors
     /// [`Refusal::TooManySessions`] if the network is over its rate limit, and a browser that has signed in before is
     /// over that of its account too.
-    pub async fn begin(&self, network: Network, devices: &[DeviceId]) -> Result<Session> {
+    pub async fn begin(&self, network: Network, devices: &[BrowserId]) -> Result<Session> {
         let now = self.backend.now();
         let lookup = &self.backend.lookup;
 
         let mut count = self.backend.count_by_network(network, "beginnings", &SESSION_RATE_LIMIT, now).await?;
         if let Count::Over(_) = count
-            && let Some(account) = devices.iter().find_map(|device| device_id::account_hash(lookup, *device))
+            && let Some(account) = devices.iter().find_map(|device| browser_id::account_hash(lookup, *device))
         {
             let key = returning_browser_sessions(lookup, account, network);
             count = self.backend.count(&key, &RETURNING_BROWSER_RATE_LIMIT, now).await?;

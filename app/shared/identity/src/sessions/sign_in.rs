@@ -4,7 +4,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    ActionCounts, DeviceHandle, DeviceId, EmailAddress, FactorLevel, FormerAddress, OpenedApplications, PendingSignIn,
+    ActionCounts, BrowserId, DeviceHandle, EmailAddress, FactorLevel, FormerAddress, OpenedApplications, PendingSignIn,
     Proof, Refusal, Session, SessionContext, SessionEntry, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, User,
     UserId,
 };
@@ -64,7 +64,7 @@ pub struct CompletedSignIn {
     /// The browser's new session, to be stored under a new id.
     pub session: Session,
     /// IDs for the device cookie, with this account's ID first.
-    pub devices: Vec<DeviceId>,
+    pub devices: Vec<BrowserId>,
     /// The entries for the accounts cookie, with this sign-in first.
     pub accounts: Vec<(UserId, DeviceHandle)>,
     /// The address that the user entered, for the browser to remember. `None` after a sign-in with a passkey.
@@ -226,7 +226,7 @@ impl SessionService {
             });
         }
 
-        Ok(account.renew_device(&signed_in_context.browser.devices, device.id))
+        Ok(account.renew_browser(&signed_in_context.browser.devices, device.id))
     }
 
     /// Deletes the pre-sign-in anonymous record, and returns the new session and device cookie IDs.
@@ -283,7 +283,7 @@ pub fn session_origin(signed_in_context: &SessionContext, device: DeviceHandle) 
         seen_at: at,
         browser,
         network,
-        is_remembered: false,
+        is_trusted_browser: false,
         is_recovery: false,
         recovery_issuer: None,
         opened: OpenedApplications::default(),

@@ -3,7 +3,7 @@
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::address_of;
-use postern_core::factor::{recovery_codes, security_key};
+use postern_core::factor::{passkey, recovery_codes};
 use postern_core::model::{
     Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorLevel, FactorRecord, Refusal, Session, Timestamp,
     User,
@@ -125,7 +125,7 @@ impl SessionState {
     /// Returns the approval code of a security key, if this session has registered or verified it. People read an
     /// approval code to an admin, so they must never see that of a key which somebody else has added.
     pub fn approval_code(&self, key: &FactorRecord) -> Option<String> {
-        self.verified_at(key.id).and_then(|_| security_key::approval_code(key))
+        self.verified_at(key.id).and_then(|_| passkey::approval_code(key))
     }
 
     /// Returns whether this is the only second factor that the session has verified.

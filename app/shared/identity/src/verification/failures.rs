@@ -6,7 +6,7 @@ use postern_core::rules::limits;
 
 use super::verifier::Verifier;
 use crate::accounts::{AuthEvent, log, log_result};
-use crate::audit::{Action, Actor, AuditEvent, Subject};
+use crate::audit::{Action, Actor, AuditEvent, AuditSubject};
 use crate::email::{AccountChange, FactorSummary};
 
 impl Verifier {
@@ -48,7 +48,7 @@ impl Verifier {
 
     fn failure_event(&self, context: &SessionContext, account: Option<UserId>, kind: &FactorKind) -> AuditEvent {
         let event = self.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(context.network));
-        let subject = account.map(|id| Subject { id, user_name: String::new() });
+        let subject = account.map(|id| AuditSubject { id, user_name: String::new() });
         AuditEvent { subject, factor: Some(kind.clone()), ..event }
     }
 

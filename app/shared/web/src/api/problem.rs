@@ -7,7 +7,7 @@ use std::fmt::Display;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{KeyResponseError, Refusal, RequestField, SendLimit, Timestamp};
+use postern_core::model::{PasskeyError, Refusal, RequestField, SendLimit, Timestamp};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -284,8 +284,8 @@ impl ToProblem for Refusal {
     fn to_problem(&self) -> Problem {
         let new = |kind, detail: &str| Problem::new(kind, detail);
         let wait = |kind, until: &Timestamp, detail| new(kind, detail).retry_at(*until);
-        let invalid_key = |kind, reason: &KeyResponseError| {
-            let kind = if *reason == KeyResponseError::Malformed { kind::MALFORMED } else { kind };
+        let invalid_key = |kind, reason: &PasskeyError| {
+            let kind = if *reason == PasskeyError::Malformed { kind::MALFORMED } else { kind };
             Problem::new(kind, format!("The response of the passkey was refused: {reason}."))
         };
 

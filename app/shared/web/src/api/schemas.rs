@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
+use postern_core::factor::{email_code, hotp, passkey, recovery_codes, totp};
 use serde::Serialize;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
@@ -12,7 +12,7 @@ pub struct FactorKind;
 
 impl PartialSchema for FactorKind {
     fn schema() -> utoipa::openapi::RefOr<Schema> {
-        let kinds = [email_code::KIND, totp::KIND, hotp::KIND, security_key::KIND, recovery_codes::KIND];
+        let kinds = [email_code::KIND, totp::KIND, hotp::KIND, passkey::KIND, recovery_codes::KIND];
         let names = kinds.map(|kind| kind.to_string());
         let schema = ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names));
         schema.description(Some("A kind of factor.")).build().into()

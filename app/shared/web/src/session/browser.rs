@@ -6,7 +6,7 @@ use std::time::Duration;
 use cookie::Cookie;
 use http::{HeaderMap, header};
 use itertools::Itertools;
-use postern_core::model::{Browser, BrowserName, DeviceId, Language};
+use postern_core::model::{Browser, BrowserId, BrowserName, Language};
 
 use super::cookies::HostCookie;
 
@@ -54,12 +54,12 @@ const MAX_DEVICES: usize = 8;
 const SEPARATOR: &str = ".";
 
 /// Builds the device cookie: one ID per account, most recent sign-in first.
-pub(super) fn device_cookie(devices: &[DeviceId], https: bool) -> Cookie<'static> {
+pub(super) fn device_cookie(devices: &[BrowserId], https: bool) -> Cookie<'static> {
     let ids = devices.iter().take(MAX_DEVICES).join(SEPARATOR);
     DEVICE_COOKIE.build(ids, https)
 }
 
-fn devices(headers: &HeaderMap, https: bool) -> Vec<DeviceId> {
+fn devices(headers: &HeaderMap, https: bool) -> Vec<BrowserId> {
     let values = DEVICE_COOKIE.values(headers, https).flat_map(|values| values.split(SEPARATOR));
     values.filter_map(|value| value.parse().ok()).take(MAX_DEVICES).collect()
 }
@@ -130,8 +130,8 @@ mod tests {
 
     #[test]
     fn device_cookie_round_trips_and_malformed_ids_are_ignored() {
-        let device = DeviceId::from([7; 16]);
-        let other = DeviceId::from([8; 16]);
+        let device = BrowserId::from([7; 16]);
+        let other = BrowserId::from([8; 16]);
 
         let set_cookie = device_cookie(&[device, other], true).to_string();
         assert!(
@@ -152,7 +152,7 @@ mod tests {
         assert_eq!(parse_devices(format!("postern-device={device}")), []);
         assert_eq!(parse_devices("__Host-postern-device=me".to_owned()), []);
 
-        let many: Vec<DeviceId> = (0..50).map(|number| DeviceId::from([number; 16])).collect();
+        let many: Vec<BrowserId> = (0..50).map(|number| BrowserId::from([number; 16])).collect();
         let set_cookie = device_cookie(&many, true).to_string();
         let line = set_cookie.split(';').next().expect("a pair").to_owned();
         assert_eq!(parse_devices(line), many[..MAX_DEVICES]);

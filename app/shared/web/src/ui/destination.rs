@@ -10,7 +10,7 @@ use super::path::{Page, parameter};
 pub enum Destination {
     /// A page of the portal, without a query string.
     Page(Page),
-    /// An application behind the gate, reached through [`Page::GATE`].
+    /// An application behind the gate, reached through [`Page::FORWARD_AUTH`].
     Application(ApplicationRequest),
     /// An application that uses OpenID Connect, reached through [`Page::AUTHORIZATION`].
     Authorization(PendingAuthorization),
@@ -25,7 +25,7 @@ impl Destination {
     pub const fn page(&self) -> Page {
         match self {
             Self::Page(page) | Self::Via(page, _) | Self::PageWithQuery(page, _) => *page,
-            Self::Application(_) => Page::GATE,
+            Self::Application(_) => Page::FORWARD_AUTH,
             Self::Authorization(_) => Page::AUTHORIZATION,
         }
     }

@@ -122,12 +122,12 @@ impl<F: ServerForm> FormRoute<F> {
     /// Describes the form on the step-up page. Only a form with a summary is resumed after a step-up.
     ///
     /// `summarize` gets an extractor of its choice and the fields of the form. It must not show a secret.
-    pub fn summary<Caller, Summary>(
+    pub fn summary<AuthenticatedKey, Summary>(
         mut self,
-        summarize: impl Fn(Caller, F) -> Summary + Copy + Send + Sync + 'static,
+        summarize: impl Fn(AuthenticatedKey, F) -> Summary + Copy + Send + Sync + 'static,
     ) -> Self
     where
-        Caller: FromRequestParts<F::State, Rejection = UiError> + Send + 'static,
+        AuthenticatedKey: FromRequestParts<F::State, Rejection = UiError> + Send + 'static,
         Summary: Future<Output = UiResult<ActionSummary>> + Send + 'static,
     {
         self.page().summarize = Some(Box::new(move |body| {

@@ -4,7 +4,7 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `callers`, `visitor` | the extractors that say who may use a page or a form |
+//! | `extractors`, `visitor` | the extractors that say who may use a page or a form |
 //! | `context`, `opener` | middleware |
 //! | `server_form`, `field`, `multipart` | the server function of a form, and its fields |
 //! | `form_route`, `submission` | the route of a form, which runs each submission only once |
@@ -21,13 +21,13 @@
 
 pub mod activity;
 mod browser_nonce;
-mod callers;
 pub mod components;
 mod context;
 mod destination;
 mod document;
 mod error;
 mod error_page;
+mod extractors;
 pub mod factor;
 mod field;
 pub mod flash;
@@ -53,13 +53,13 @@ mod submission;
 mod tables;
 mod visitor;
 
-pub use callers::{ApiKeyOwner, Enrolled, FactorOwner, Learner, PresentedSession, QuorumCreator, SignedIn};
 pub use components::TOKEN_FIELD;
 pub use context::page_context;
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, tools};
 pub use error::UiError;
 pub use error_page::{ErrorPage, error_reply};
+pub use extractors::{ApiKeyOwner, Enrolled, FactorOwner, Learner, PresentedSession, QuorumCreator, SignedIn};
 pub use field::{SecretText, Text};
 pub use flash::FlashRefusal;
 pub use form_route::{FormRoute, form, sessionless_form};

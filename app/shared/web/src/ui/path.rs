@@ -82,9 +82,9 @@ crate::pages! {
     /// The tokens for the admin API.
     ADMIN_TOKENS = "/admin/api-tokens";
     /// Redirects to an application protected by forward auth.
-    GATE = "/gate";
+    FORWARD_AUTH = "/gate";
     /// Issues the one-time code with which a host's gate cookie is prefetched.
-    GATE_CODE = "/gate/code";
+    FORWARD_AUTH_CODE = "/gate/code";
     /// Continues an authorization request of OpenID Connect.
     AUTHORIZATION = "/oidc/continue";
     /// The demo's sample company.
@@ -98,7 +98,7 @@ crate::pages! {
     /// The walkthrough's step for counter-based codes.
     HOTP = "/hotp";
     /// The walkthrough's step for passkeys.
-    SECURITY_KEYS = "/security-keys";
+    PASSKEYS = "/security-keys";
     /// Requests and lists MFA API keys.
     API_KEYS = "/clients";
     /// Keeps a person's own authenticator keys.
@@ -116,7 +116,7 @@ crate::pages! {
 impl Page {
     /// Returns whether the page leads on to an application.
     pub fn opens_application(self) -> bool {
-        matches!(self, Self::GATE | Self::AUTHORIZATION)
+        matches!(self, Self::FORWARD_AUTH | Self::AUTHORIZATION)
     }
 
     /// Returns whether the page is part of the admin console.

@@ -2,7 +2,7 @@
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use postern_core::factor::email_code;
-use postern_core::model::{AddressError, Hint, KeyResponseError, Refusal, RequestField, SendLimit, Timestamp};
+use postern_core::model::{AddressError, Hint, PasskeyError, Refusal, RequestField, SendLimit, Timestamp};
 use postern_core::rules::limits;
 use postern_identity::i18n::{CountdownMessage, Message, time};
 
@@ -174,41 +174,39 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
 }
 
 /// Returns the message for an invalid WebAuthn response.
-fn key_error_message(error: KeyResponseError, wording: &dyn Wording) -> Message {
+fn key_error_message(error: PasskeyError, wording: &dyn Wording) -> Message {
     match error {
-        KeyResponseError::NoCeremony => {
+        PasskeyError::NoCeremony => {
             message!("refusal-key-too-late", lifetime = time::timeout(limits::CEREMONY_LIFETIME))
         }
-        KeyResponseError::OriginMismatch | KeyResponseError::RpIdMismatch | KeyResponseError::CrossOrigin => {
+        PasskeyError::OriginMismatch | PasskeyError::RpIdMismatch | PasskeyError::CrossOrigin => {
             message!("refusal-key-of-other-site")
         }
-        KeyResponseError::UnknownKey | KeyResponseError::UserHandleMismatch | KeyResponseError::NoUser => {
-            wording.unknown_key()
-        }
-        KeyResponseError::RemovedKey => message!("sign-in-removed-passkey"),
-        KeyResponseError::UserNotVerified | KeyResponseError::RegisteredUnverified => {
+        PasskeyError::UnknownKey | PasskeyError::UserHandleMismatch | PasskeyError::NoUser => wording.unknown_key(),
+        PasskeyError::RemovedKey => message!("sign-in-removed-passkey"),
+        PasskeyError::UserNotVerified | PasskeyError::RegisteredUnverified => {
             message!("refusal-key-unverified")
         }
-        KeyResponseError::NotDiscoverable
-        | KeyResponseError::Algorithm
-        | KeyResponseError::RsaParameters
-        | KeyResponseError::PublicKeyForm => {
+        PasskeyError::NotDiscoverable
+        | PasskeyError::Algorithm
+        | PasskeyError::RsaParameters
+        | PasskeyError::PublicKeyForm => {
             message!("refusal-key-unsupported")
         }
-        KeyResponseError::BackupWithdrawn => message!("refusal-key-backup-withdrawn"),
-        KeyResponseError::UserNotPresent => message!("refusal-key-untouched"),
-        KeyResponseError::Signature => message!("refusal-key-signature"),
-        KeyResponseError::Malformed
-        | KeyResponseError::TypeMismatch
-        | KeyResponseError::CredentialIdMismatch
-        | KeyResponseError::CredentialIdTooLong
-        | KeyResponseError::InvalidAttestation
-        | KeyResponseError::TrailingBytes
-        | KeyResponseError::ReservedFlags
-        | KeyResponseError::InvalidCurvePoint
-        | KeyResponseError::Certificate
-        | KeyResponseError::AppIdUnused
-        | KeyResponseError::InvalidBackupFlags => message!("refusal-key-malformed"),
+        PasskeyError::BackupWithdrawn => message!("refusal-key-backup-withdrawn"),
+        PasskeyError::UserNotPresent => message!("refusal-key-untouched"),
+        PasskeyError::Signature => message!("refusal-key-signature"),
+        PasskeyError::Malformed
+        | PasskeyError::TypeMismatch
+        | PasskeyError::CredentialIdMismatch
+        | PasskeyError::CredentialIdTooLong
+        | PasskeyError::InvalidAttestation
+        | PasskeyError::TrailingBytes
+        | PasskeyError::ReservedFlags
+        | PasskeyError::InvalidCurvePoint
+        | PasskeyError::Certificate
+        | PasskeyError::AppIdUnused
+        | PasskeyError::InvalidBackupFlags => message!("refusal-key-malformed"),
     }
 }
 

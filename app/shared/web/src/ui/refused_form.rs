@@ -87,6 +87,14 @@ impl RefusedForm {
         !self.has_all_fields && is_full(&self.echoed)
     }
 
+    /// Returns whether a step-up keeps the whole body apart, because `echoed` lacks some of it.
+    ///
+    /// Only the console's forms are kept like this. Most of them need an assertion each time, so a form with a file or
+    /// a long list could never be saved if it had to be filled in again afterwards.
+    pub(super) fn is_sealed(&self) -> bool {
+        !self.has_all_fields && self.page.is_admin() && !self.is_page()
+    }
+
     /// Returns whether the form was saved and can be described in full.
     pub const fn can_be_resumed(&self) -> bool {
         (self.has_all_fields || self.is_sealed) && self.summary.is_some()

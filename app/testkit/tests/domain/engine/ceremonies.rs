@@ -1,16 +1,16 @@
 //! Tests for WebAuthn and U2F ceremony storage and security key attempts.
 
 use postern_core::engine::ceremony::CeremonyKind::{Authentication, Registration, U2fAuthentication, U2fRegistration};
-use postern_core::engine::ceremony::{KeyAttempt, begin_key_attempt, store, take};
-use postern_core::model::KeyResponseError;
+use postern_core::engine::ceremony::{PasskeyAttempt, begin_passkey_attempt, store, take};
+use postern_core::model::PasskeyError;
 use postern_core::rules::limits::CEREMONY_LIFETIME;
 
 use super::*;
 
 /// Begins an attempt for which only security key 1 is eligible.
-async fn begin(context: &Context) -> Result<KeyAttempt<u8>> {
+async fn begin(context: &Context) -> Result<PasskeyAttempt<u8>> {
     let counted = count_attempt(context, &KEY, NOW).await?;
-    begin_key_attempt(context, counted, ("ada", Authentication), "hash", |key| key.credential_id == [1], NOW).await
+    begin_passkey_attempt(context, counted, ("ada", Authentication), "hash", |key| key.credential_id == [1], NOW).await
 }
 
 #[tokio::test]
@@ -58,7 +58,7 @@ async fn key_attempt_is_counted_and_consumes_its_ceremony() {
     store(&context.records, ("ada", Authentication), "hash", &7_u8, NOW).await.expect("a write");
     let attempt = begin(&context).await.expect("an attempt");
     assert_eq!((attempt.keys.len(), attempt.ceremony), (1, 7));
-    assert_eq!(refusal(begin(&context).await), Refusal::BadAssertion(KeyResponseError::NoCeremony));
+    assert_eq!(refusal(begin(&context).await), Refusal::BadAssertion(PasskeyError::NoCeremony));
     assert_eq!(context.failures(&KEY).await, 2);
 }
 

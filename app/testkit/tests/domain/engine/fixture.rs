@@ -9,7 +9,7 @@ use async_trait::async_trait;
 use postern_core::engine::{
     self, InternalError, RecordKey, Records, Result, Transaction, UseCaseError, VerificationContext, Verified,
 };
-use postern_core::factor::security_key::{self, Assertion, SecurityKey, State};
+use postern_core::factor::passkey::{self, Assertion, Passkey, State};
 use postern_core::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 use postern_core::model::{
     FactorId, FactorKind, FactorLevel, FactorRecord, FactorState, Hint, Refusal, Secret, Timestamp, User,
@@ -78,7 +78,7 @@ pub fn key(number: u8) -> FactorRecord {
         "backup_eligible": false, "backed_up": false, "transports": [], "user_handle": [], "rp_id": "", "origin": "",
         "aaguid": vec![0; 16],
     });
-    factor(number, security_key::KIND, serde_json::from_value::<State>(state).expect("a key").write())
+    factor(number, passkey::KIND, serde_json::from_value::<State>(state).expect("a key").write())
 }
 
 #[track_caller]
@@ -158,7 +158,7 @@ impl Context {
             user_key: RecordKey::new("ada", "user", User::MAX_BYTES),
             log: Key::new("ada", "activity"),
             admission: Ok(()),
-            factors: Factors::new([Arc::new(SingleCode) as Arc<dyn Factor>, Arc::new(SecurityKey)]),
+            factors: Factors::new([Arc::new(SingleCode) as Arc<dyn Factor>, Arc::new(Passkey)]),
         };
         let user = User { factors: factors.to_vec(), ..User::default() };
         context.records.create(&context.user_key, &user, Some(NOW + USER_TTL), NOW).await.expect("a write");
@@ -294,5 +294,5 @@ pub async fn submit_assertion<C: VerificationContext>(
 ) -> Result<C::Output, UseCaseError<C::Refusal>> {
     let assertion =
         Assertion { credential_id: vec![number], count, verified: true, backup_eligible: synced, backed_up: synced };
-    engine::count_and_verify(context, &security_key::KIND, &Submission::Assertion(&assertion), NOW).await
+    engine::count_and_verify(context, &passkey::KIND, &Submission::Assertion(&assertion), NOW).await
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use postern_core::engine::*;
 use postern_core::factor::Submission;
-use postern_core::factor::security_key::KIND as KEY;
+use postern_core::factor::passkey::KIND as KEY;
 use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::Store;
 use postern_core::rules::limits::ENROLMENT_LIFETIME;

@@ -3,7 +3,7 @@
 use postern_admin::{AdminRefusal, AuditQuery};
 use postern_applications::InvalidField;
 use postern_core::model::{Permission, Role};
-use postern_sso::gate::UseCaseError;
+use postern_sso::forward_auth::UseCaseError;
 use serde_json::json;
 
 use super::setup::{

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use postern_admin::{AdminRefusal, Field};
 use postern_core::port::{Key, Store as _};
 use postern_identity::accounts::tables;
-use postern_sso::gate::UseCaseError;
+use postern_sso::forward_auth::UseCaseError;
 use serde_json::json;
 
 use super::setup::{

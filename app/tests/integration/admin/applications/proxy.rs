@@ -3,7 +3,7 @@
 use postern_admin::AdminRefusal;
 use postern_applications::rules::Unmatched;
 use postern_applications::{HostProblem, InvalidField};
-use postern_sso::gate::{CookieState, GateRefusal};
+use postern_sso::forward_auth::{CookieState, ForwardAuthRefusal};
 use serde_json::json;
 
 use super::setup::{
@@ -13,8 +13,8 @@ use super::setup::{
 use crate::harness::accounts::{BOB, MINUTE};
 use crate::harness::{ResultExt, TestApp};
 
-const NO_RULE: Outcome = Err(GateRefusal::Unmatched(Unmatched::NoRule));
-const NEEDS_SIGN_IN: Outcome = Err(GateRefusal::SignIn(CookieState::Missing));
+const NO_RULE: Outcome = Err(ForwardAuthRefusal::Unmatched(Unmatched::NoRule));
+const NEEDS_SIGN_IN: Outcome = Err(ForwardAuthRefusal::SignIn(CookieState::Missing));
 
 fn wiki(path: &str) -> String {
     format!("https://wiki.example.org{path}")
@@ -123,7 +123,7 @@ async fn path_rule_can_need_a_fresh_factor() {
     add(&app, json!({ "paths": [{ "path": "/admin", "fresh": 60 }] })).await.done();
     assert_eq!(open(&carol, &wiki("/admin")).await, ADMITTED);
     app.advance(MINUTE * 2);
-    assert_eq!(open(&carol, &wiki("/admin")).await.map_err(GateRefusal::name), Err("factor too old"));
+    assert_eq!(open(&carol, &wiki("/admin")).await.map_err(ForwardAuthRefusal::name), Err("factor too old"));
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
 }
 

@@ -154,14 +154,14 @@ async fn refused_application_with_an_administrator_leaves_nothing_behind() {
     let token = with_scopes(&ada, &[ManageApplications]).await;
     add(&app, nextcloud("example.org")).await.expect("an application");
 
-    for (caller, account, recipe, refusal) in [
+    for (admin, account, recipe, refusal) in [
         (admin, ADA, "nextcloud", AdminRefusal::ApplicationNameTaken),
         (admin, ADA, "outline", AdminRefusal::NoAdminRole),
         (admin, BOB, "grafana", AdminRefusal::NoAccount),
         (&token, ADA, "grafana", AdminRefusal::Forbidden),
     ] {
         let settings = json!({ "recipe": { "id": recipe, "url": "example.com" } });
-        assert_eq!(add_for(caller, account, settings).await.refusal(), refusal);
+        assert_eq!(add_for(admin, account, settings).await.refusal(), refusal);
     }
 
     assert!(admin.groups().list().await.done().is_empty());

@@ -8,7 +8,7 @@ use postern_applications::{ApplicationFields, Declarations, GateSettings};
 use postern_core::model::Target;
 use postern_core::model::{GroupName, Network};
 use postern_management::{ApplicationChange, ApplicationCredentials, GroupFields};
-use postern_sso::gate::{self, GateRefusal, GateRequest, Identity, UseCaseError};
+use postern_sso::forward_auth::{self, ForwardAuthRefusal, Identity, ProxiedRequest, UseCaseError};
 use serde_json::{Value, json};
 
 use crate::harness::{ResultExt, TestApp, Visitor};
@@ -18,11 +18,11 @@ pub const CAROL: &str = "carol@example.org";
 pub const SECOND: Duration = Duration::from_secs(1);
 
 /// What the gate says about a request.
-pub type Outcome = Result<(), GateRefusal>;
+pub type Outcome = Result<(), ForwardAuthRefusal>;
 
 pub const ADMITTED: Outcome = Ok(());
-pub const NOT_LISTED: Outcome = Err(GateRefusal::Session(Shortfall::Account));
-pub const NEEDS_LEVEL_2: Outcome = Err(GateRefusal::Session(Shortfall::Level(2)));
+pub const NOT_LISTED: Outcome = Err(ForwardAuthRefusal::Session(Shortfall::Account));
+pub const NEEDS_LEVEL_2: Outcome = Err(ForwardAuthRefusal::Session(Shortfall::Level(2)));
 
 /// Returns a portal without rules.
 pub async fn portal() -> TestApp {
@@ -88,23 +88,23 @@ pub async fn member(app: &TestApp, address: &str, groups: &[&str]) -> Visitor {
 }
 
 /// Returns the gate cookie that a browser gets on its way to a URL. It is empty if the URL is public.
-pub async fn gate_cookie(browser: &Visitor, url: &str) -> gate::Result<String> {
+pub async fn gate_cookie(browser: &Visitor, url: &str) -> forward_auth::Result<String> {
     let portal = &browser.app.portal;
     let state = portal.identity.sessions.load_state(&browser.context).await.done();
     let target: Target = url.parse().expect(url);
     let cookie =
-        portal.organisation.gate.issue_cookie(&target, &Method::get(), &state, browser.context.network).await?;
+        portal.organisation.forward_auth.issue_cookie(&target, &Method::get(), &state, browser.context.network).await?;
     Ok(cookie.map(|cookie| cookie.value).unwrap_or_default())
 }
 
-/// Asks the gate about a request, as a proxy does.
-pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]) -> gate::Result<Identity> {
+/// Asks forward auth about a request, as a proxy does.
+pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]) -> forward_auth::Result<Identity> {
     let target: Target = url.parse().expect(url);
     let method = Method::parse(method).expect(method);
     app.portal
         .organisation
-        .gate
-        .check(GateRequest {
+        .forward_auth
+        .check(ProxiedRequest {
             target: &target,
             method: &method,
             host_cookies,
@@ -114,7 +114,7 @@ pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]
         .await
 }
 
-pub fn outcome<T>(result: gate::Result<T>) -> Outcome {
+pub fn outcome<T>(result: forward_auth::Result<T>) -> Outcome {
     result.map(drop).map_err(|error| match error {
         UseCaseError::Refused(refusal) => refusal,
         UseCaseError::InternalError(error) => panic!("{error}"),

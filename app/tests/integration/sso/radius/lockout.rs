@@ -196,7 +196,7 @@ async fn admin_lifts_the_lockout_and_the_back_off() {
     let vpn = Client::vpn(&ssh.app).await;
     lock(&ssh, &phone).await;
     vpn.guess(&phone, FREE_ATTEMPTS).await;
-    ssh.app.portal.admin.accounts().unblock(&ADA).await.done();
+    ssh.app.portal.admin.accounts().unlock(&ADA).await.done();
     assert_eq!(ssh.log_in_with(&phone).await, Accept);
     assert_eq!(vpn.log_in(ADA, phone.code_steps_away(1, ssh.app.now())).await, Accept);
 }

@@ -73,7 +73,7 @@ async fn dispatch(
 ) -> Result<Reply, CommandError> {
     let CommandServices { mfa_api, maintenance, .. } = services;
     let admin = &services.admin.for_command(user);
-    let actor = admin.caller().actor();
+    let actor = admin.actor();
     // The other requests record their own events.
     if matches!(
         request,
@@ -82,7 +82,7 @@ async fn dispatch(
             | Request::RotateKeys { .. }
             | Request::AcceptLoss { .. }
     ) {
-        admin.caller().record(Action::CommandRun, &request.name()).await?;
+        admin.record(Action::CommandRun, &request.name()).await?;
     }
 
     Ok(Reply::Done(match request {
@@ -130,7 +130,7 @@ async fn dispatch(
         },
         Request::Backup { after } => {
             // A store that has stopped accepting writes needs a backup most.
-            best_effort("audit event", admin.caller().record(Action::CommandRun, "backup").await);
+            best_effort("audit event", admin.record(Action::CommandRun, "backup").await);
             let mut export = Export::begin(&services.backup, after, false).await?;
             while let Some(chunk) = export.next_chunk().await?
                 && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()
@@ -154,7 +154,7 @@ async fn dispatch(
 
 async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
     let service = admin.api_keys();
-    let actor = admin.caller().actor();
+    let actor = admin.actor();
     let done = |()| Output::done();
 
     Ok(match command {

@@ -4,5 +4,5 @@ mod codes;
 mod extra_kind;
 pub mod hotp;
 mod pages_and_api;
+mod passkeys;
 mod races;
-mod security_keys;

@@ -43,7 +43,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/account/add/passkey", &["answer"]),
     ("/forms/account/add/soon", &["answer"]),
     ("/forms/account/hotp/resync", &["code", "next_code"]),
-    ("/forms/account/fingerprint", &["answer"]),
+    ("/forms/account/approval-code", &["answer"]),
     ("/forms/account/passkey", &["answer"]),
     ("/forms/account/app-password", &["name", "host", "lifetime"]),
     ("/forms/step-up/totp", &["code"]),
@@ -210,8 +210,8 @@ impl Crawler {
                 ("details", "name"),
                 ("details", "address"),
                 ("groups", "group"),
-                ("role", "fingerprint"),
-                ("approve-key", "fingerprint"),
+                ("role", "approval_code"),
+                ("approve-key", "approval_code"),
             ] {
                 let action = format!("/forms/admin/person/{form}");
                 let fields = [("id", &*id), ("action", "remove-factor"), (field, payload)];

@@ -18,7 +18,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
         return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));

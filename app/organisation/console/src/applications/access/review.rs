@@ -63,7 +63,7 @@ impl Review {
 }
 
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
         return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
@@ -256,7 +256,7 @@ async fn save(
     sends_reminders: bool,
     opens_enrolment: bool,
 ) -> Result<ChangeReport> {
-    admin.caller().require(ManageApplications)?;
+    admin.require(ManageApplications)?;
     let application = admin.applications().get(&draft.id).await?.application;
     let settings = draft.settings(admin, &application).await?;
     let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders, opens_enrolment };

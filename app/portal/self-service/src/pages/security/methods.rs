@@ -3,11 +3,11 @@
 use postern_core::assurance;
 use postern_core::engine::UseCaseError;
 use postern_core::factor::hotp;
-use postern_core::factor::security_key::{self, AuthenticationResponse};
+use postern_core::factor::passkey::{self, AuthenticationResponse};
 use postern_core::model::FactorLevel;
 use postern_identity::i18n::support_contact;
 use postern_sign_in::IDENTIFICATION_OPTIONS;
-use postern_sign_in::factors::webauthn::CeremonyForm;
+use postern_sign_in::factors::passkey::CeremonyForm;
 use postern_web::ui::path::console_passkey_url;
 use postern_web::ui::prelude::*;
 
@@ -24,18 +24,18 @@ pub fn routes() -> Router<AccountPages> {
     Router::new()
         .merge(form::<ShowApprovalCode>(PAGE))
         .merge(form::<KeepFactor>(PAGE).summary(summarize_keep_factor))
-        .merge(form::<ApproveKey>(PAGE).summary(summarize_approve_key))
+        .merge(form::<ApprovePasskey>(PAGE).summary(summarize_approve_passkey))
 }
 
 /// Verifies a key, after which this session may see its approval code.
-#[server(prefix = "/forms", endpoint = "account/fingerprint", protocol = HtmlForm<Accounts>)]
+#[server(prefix = "/forms", endpoint = "account/approval-code", protocol = HtmlForm<Accounts>)]
 async fn show_approval_code(answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
     let accounts = ShowApprovalCode::state();
 
     let state = &me.state;
     let answer = AuthenticationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
-    let key = accounts.security_keys.identify(&me.account, &answer).await?;
+    let key = accounts.passkeys.identify(&me.account, &answer).await?;
 
     let name = state.factor_name(&key.to_string())?;
     Ok(AccountOutcome::KeyVerified(key, name).redirect())
@@ -57,23 +57,23 @@ async fn summarize_keep_factor(me: SignedIn, form: KeepFactor) -> UiResult<Actio
 }
 
 #[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm<Accounts>)]
-async fn approve_key(fingerprint: Text) -> UiResult {
+async fn approve_passkey(approval_code: Text) -> UiResult {
     let me: SignedIn = extract().await?;
-    let accounts = ApproveKey::state();
+    let accounts = ApprovePasskey::state();
 
-    match accounts.approve_key(&me.account, fingerprint.text()).await {
+    match accounts.approve_passkey(&me.account, approval_code.text()).await {
         Ok(()) => Ok(AccountOutcome::KeyApproved.redirect()),
-        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => {
-            Ok(AccountOutcome::UnknownApprovalCode.redirect().with(field!(ApproveKey.fingerprint), fingerprint.text()))
-        }
+        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => Ok(AccountOutcome::UnknownApprovalCode
+            .redirect()
+            .with(field!(ApprovePasskey.approval_code), approval_code.text())),
         Err(error) => Err(error.into()),
     }
 }
 
-async fn summarize_approve_key(me: SignedIn, form: ApproveKey) -> UiResult<ActionSummary> {
+async fn summarize_approve_passkey(me: SignedIn, form: ApprovePasskey) -> UiResult<ActionSummary> {
     let state = &me.state;
-    let approval_code = form.fingerprint.text();
-    let key = security_key::find_by_approval_code(state.enrolled(), approval_code);
+    let approval_code = form.approval_code.text();
+    let key = passkey::find_by_approval_code(state.enrolled(), approval_code);
     let name = key.map(|key| key.name.as_str()).unwrap_or_default();
     let summary = ActionSummary::new(t!("step-up-action-approve-key"));
     Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-approval-code"), approval_code))
@@ -99,8 +99,8 @@ pub fn Methods(
     let email_facts = vec![view! { <Address address /> }.into_any(), email_role.into_any()];
 
     // Every approval form accepts the approval code of any key, so a rejected one returns to the first.
-    let mut refused_approval_code = flash.echoed(field!(ApproveKey.fingerprint)).map(str::to_owned);
-    let has_approved_key = methods.iter().any(Method::is_approved_key);
+    let mut refused_approval_code = flash.echoed(field!(ApprovePasskey.approval_code)).map(str::to_owned);
+    let has_approved_key = methods.iter().any(Method::is_approved_passkey);
     let contact = support_contact(support.as_deref());
 
     let row = |method: &Method| {
@@ -137,7 +137,7 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
         let href = returning_to(Page::RESYNC_TOKEN, PAGE);
         view! { <ButtonLink label=t!("security-resync") href kind=Kind::Outlined /> }
     });
-    let confirm = (method.is_confirmed_for_role == Some(false) && !method.needs_approval()).then(|| {
+    let confirm = (method.is_console_passkey == Some(false) && !method.needs_approval()).then(|| {
         let href = returning_to(console_passkey_url(method.record.id), PAGE);
         let label = t!("security-console-passkey", "confirm");
         let described = format!("{label}: {}", method.record.name);
@@ -172,10 +172,10 @@ fn method_row(method: &Method, approval: Option<AnyView>, is_open: bool, now: Ti
 /// Shows a key's approval code, or offers to verify the key first.
 fn approval_code(key: &Method) -> AnyView {
     let value = if let Some(approval_code) = key.approval_code.clone() {
-        view! { <code class="fingerprint">{approval_code}</code> }.into_any()
+        view! { <code class="approval-code">{approval_code}</code> }.into_any()
     } else {
         let described = format!("{}: {}", t!("recovery-approval-code-hidden"), key.record.name);
-        let credential = security_key::State::of(&key.record).map(|key| key.credential_id);
+        let credential = passkey::State::of(&key.record).map(|key| key.credential_id);
         view! {
             <CeremonyForm action=ShowApprovalCode::PATH options=IDENTIFICATION_OPTIONS ceremony="get" credential>
                 <Submit label=t!("recovery-approval-code-hidden") kind=Kind::Quiet described />
@@ -190,13 +190,13 @@ fn approval_code(key: &Method) -> AnyView {
 /// The approval code is typed, so that nobody approves a key that they have never held.
 fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
     let refused = refused_value.is_some();
-    let id = format!("fingerprint-{}", key.record.id);
+    let id = format!("approval-code-{}", key.record.id);
     let described = format!("{}: {}", t!("recovery-approve"), key.record.name);
     view! {
-        <PostForm once=true action=ApproveKey::PATH>
+        <PostForm once=true action=ApprovePasskey::PATH>
             <TextField
                 label=t!("admin-approval-code")
-                name=field!(ApproveKey.fingerprint)
+                name=field!(ApprovePasskey.approval_code)
                 id
                 value=refused_value.unwrap_or_default()
                 hint=t!("security-approve-hint")
@@ -228,7 +228,7 @@ fn assigned_token(serial: &str) -> AnyView {
 #[component]
 pub fn SuspendedMethods(methods: Vec<Method>, has_approved_key: bool, now: Timestamp) -> impl IntoView {
     let row = |method: Method| {
-        let can_review = has_approved_key || assurance::review_level(&method.record) < FactorLevel::Key;
+        let can_review = has_approved_key || assurance::review_level(&method.record) < FactorLevel::Passkey;
         let actions = can_review.then(|| review_actions(&method));
 
         let advice = (!can_review).then(|| {

@@ -5,11 +5,11 @@ mod methods;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{is_second_factor, recovery_codes, security_key};
+use postern_core::factor::{is_second_factor, passkey, recovery_codes};
 use postern_core::model::{AdminToken, FactorLevel};
 use postern_identity::hardware_tokens::HardwareTokens;
+use postern_sign_in::factors::passkey::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes};
 use postern_sign_in::factors::recovery::activation_form;
-use postern_sign_in::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes};
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 
@@ -84,7 +84,7 @@ impl CodesLeft {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum SignInMethod {
     Passkey,
-    Key,
+    PasskeyAsSecondFactor,
     Code,
     RecoveryCode,
     TrustedBrowser,
@@ -98,13 +98,13 @@ impl SignInMethod {
         let mut verified = proofs.iter().filter_map(|proof| user.factor(proof.factor));
         if proofs.iter().any(|proof| proof.is_passkey_sign_in) {
             Self::Passkey
-        } else if verified.clone().any(|factor| factor.kind == security_key::KIND) {
-            Self::Key
+        } else if verified.clone().any(|factor| factor.kind == passkey::KIND) {
+            Self::PasskeyAsSecondFactor
         } else if verified.clone().any(is_second_factor) {
             Self::Code
         } else if verified.any(|factor| factor.kind == recovery_codes::KIND) {
             Self::RecoveryCode
-        } else if user.session_origin(state.session.handle).is_some_and(|origin| origin.is_remembered) {
+        } else if user.session_origin(state.session.handle).is_some_and(|origin| origin.is_trusted_browser) {
             Self::TrustedBrowser
         } else {
             Self::Email
@@ -115,8 +115,8 @@ impl SignInMethod {
         match self {
             Self::Passkey if is_strongest => t!("security-session", "passkey-strongest"),
             Self::Passkey => t!("security-session", "passkey"),
-            Self::Key if is_strongest => t!("security-session", "key-strongest"),
-            Self::Key => t!("security-session", "key"),
+            Self::PasskeyAsSecondFactor if is_strongest => t!("security-session", "key-strongest"),
+            Self::PasskeyAsSecondFactor => t!("security-session", "key"),
             Self::Code => t!("security-session", "code"),
             Self::RecoveryCode => t!("security-session", "recovery-code"),
             Self::TrustedBrowser => t!("security-session", "trusted"),
@@ -136,7 +136,7 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
     if let Some(AccountOutcome::KeyVerified(id, _)) = flash.get()
         && let Some(key) = suspended.iter_mut().find(|key| key.record.id == id)
     {
-        key.approval_code = security_key::approval_code(&key.record);
+        key.approval_code = passkey::approval_code(&key.record);
     }
 
     let security = Security {
@@ -159,11 +159,11 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
             offers_app_passwords: accounts.registry.last_known().takes_app_passwords(),
         },
         admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
-        passkeys: accounts.security_keys.passkey_details(state)?,
+        passkeys: accounts.passkeys.passkey_details(state)?,
     };
 
     let mut scripts = vec!["countdown.js", PASSKEYS_SCRIPT];
-    scripts.extend(has_hidden_approval_code(&security).then_some("security-key.js"));
+    scripts.extend(has_hidden_approval_code(&security).then_some("webauthn.js"));
     Ok(Reply::page(t!("security-title"), &scripts, view! { <SecurityPage security now=state.now /> }))
 }
 
@@ -182,8 +182,8 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
         note.map(|note| view! { <Note note /> }.into_any())
     };
     let has_method = !methods.is_empty();
-    let has_approved_key = methods.iter().any(Method::is_approved_key);
-    let is_strongest = security.level == FactorLevel::Key.number();
+    let has_approved_key = methods.iter().any(Method::is_approved_passkey);
+    let is_strongest = security.level == FactorLevel::Passkey.number();
 
     view! {
         <SingleColumn class="wide topics">

@@ -23,7 +23,7 @@ impl FormTarget {
     }
 
     /// Admits whoever may use the feature that the code is for.
-    async fn caller(&self) -> UiResult<Visitor> {
+    async fn visitor(&self) -> UiResult<Visitor> {
         match self.form {
             CodeForm::ApiKeys => extract().await.map(|ApiKeyOwner(visitor)| visitor),
             // The owner of a leaked key must be able to disable it, even if new keys need an account.
@@ -58,7 +58,7 @@ pub async fn send_code(
     address: Text,
 ) -> UiResult {
     let target = SendCode::state();
-    let visitor = target.caller().await?;
+    let visitor = target.visitor().await?;
     target.codes.send(&visitor.context, target.form, address.required()?).await?;
     Ok(Reply::redirect(target.page))
 }
@@ -67,7 +67,7 @@ pub async fn send_code(
 #[server(prefix = "/forms", endpoint = "{scope}/resend", protocol = HtmlForm<FormTarget>)]
 pub async fn resend_code() -> UiResult {
     let target = ResendCode::state();
-    let visitor = target.caller().await?;
+    let visitor = target.visitor().await?;
     target.codes.resend(&visitor.context, target.form).await?;
     Ok(Reply::done(Outcome::CodeResent, target.page))
 }
@@ -79,7 +79,7 @@ pub async fn verify_code(
     code: SecretText,
 ) -> UiResult {
     let target = VerifyCode::state();
-    let visitor = target.caller().await?;
+    let visitor = target.visitor().await?;
 
     let code = code.code()?;
     target.codes.verify(&visitor.context, &code).await?;
@@ -94,7 +94,7 @@ pub async fn verify_code(
 #[server(prefix = "/forms", endpoint = "{scope}/another", protocol = HtmlForm<FormTarget>)]
 pub async fn use_another_address() -> UiResult {
     let target = UseAnotherAddress::state();
-    let visitor = target.caller().await?;
+    let visitor = target.visitor().await?;
 
     target.codes.cancel(&visitor.context, target.form.purpose()).await?;
     if visitor.context.is_signed_in() {

@@ -72,7 +72,7 @@ impl EmailCodes {
             .or_refuse(|until| Refusal::SendTooSoon { until })?;
 
         let found = self.identity.repository.find_for_browser(&to, &context.browser, now).await?;
-        let device = found.as_ref().and_then(|found| found.known_device(&context.browser));
+        let device = found.as_ref().and_then(|found| found.known_browser(&context.browser));
         let counted = match device.filter(|_| purpose == Purpose::SignIn || context.is_signed_in()) {
             // A device that has signed in to this account before has its own limit on emails. The owner can then still
             // get a code after an attacker has requested too many for the same email address.

@@ -53,7 +53,7 @@ pub async fn after_setup(visitor: &Visitor, service: &RecoveryCodeService, facto
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
     metrics::best_effort("message", visitor.set_flash(next_page(), &flash).await);
 
-    let next = if assurance::can_confirm_for_role(state.user(), state.session.handle, factor) {
+    let next = if assurance::can_become_console_passkey(state.user(), state.session.handle, factor) {
         console_passkey_url(factor)
     } else {
         next_page().to_string()

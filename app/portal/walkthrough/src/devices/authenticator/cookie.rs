@@ -2,7 +2,7 @@
 
 use leptos::prelude::use_context;
 use postern_core::metrics;
-use postern_core::model::{DeviceId, FactorId, SessionContext};
+use postern_core::model::{BrowserId, FactorId, SessionContext};
 use postern_web::ui::Reply;
 use postern_web::ui::page_cookie::page_cookie;
 
@@ -12,12 +12,12 @@ use super::service::{DemoAuthenticator, ENTRY_TTL};
 const BROWSER_COOKIE: &str = "postern-demo";
 
 /// Returns the browser ID from the demo authenticator's cookie, or `None` if the cookie is missing or malformed.
-pub fn browser_id() -> Option<DeviceId> {
+pub fn browser_id() -> Option<BrowserId> {
     page_cookie(BROWSER_COOKIE, |value| value.parse().ok())
 }
 
 /// Sets or renews the cookie that [`browser_id`] reads.
-pub fn with_browser_id(reply: Reply, browser: DeviceId) -> Reply {
+pub fn with_browser_id(reply: Reply, browser: BrowserId) -> Reply {
     reply.page_cookie(BROWSER_COOKIE, &browser.to_string(), "/", ENTRY_TTL)
 }
 

@@ -1,7 +1,7 @@
 //! `/phone` (demo mode only): a simulated authenticator app.
 
 use postern_core::factor::{hotp, totp};
-use postern_sign_in::factors::webauthn::parse_id;
+use postern_sign_in::factors::passkey::parse_id;
 use postern_web::ui::prelude::*;
 
 use super::cookie::{browser_id, with_browser_id};

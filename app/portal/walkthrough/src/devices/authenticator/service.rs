@@ -12,7 +12,7 @@ use postern_core::engine::Result;
 use postern_core::factor::oath::OathKey;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{
-    DeviceId, FactorId, FactorKind, FactorRecord, Refusal, Secret, SessionContext, Timestamp, User, UserId,
+    BrowserId, FactorId, FactorKind, FactorRecord, Refusal, Secret, SessionContext, Timestamp, User, UserId,
 };
 use postern_identity::Backend;
 use postern_identity::accounts::UserRepository;
@@ -106,7 +106,7 @@ impl DemoAuthenticator {
 
     /// Returns the codes that the simulated app shows: one for each factor enrolled in this browser, and one for each
     /// unfinished enrolment in this session.
-    pub async fn codes(&self, context: &SessionContext, browser: Option<DeviceId>) -> Result<Vec<DemoCode>> {
+    pub async fn codes(&self, context: &SessionContext, browser: Option<BrowserId>) -> Result<Vec<DemoCode>> {
         let entries = self.load(browser).await?;
         let mut users: Vec<_> = entries.iter().map(|entry| entry.user).chain([context.session.user]).collect();
         users.sort_unstable();
@@ -124,7 +124,7 @@ impl DemoAuthenticator {
         &self,
         user: &User,
         context: &SessionContext,
-        browser: Option<DeviceId>,
+        browser: Option<BrowserId>,
     ) -> Result<Vec<DemoCode>> {
         let entries = self.load(browser).await?;
         self.codes_of(user, context, &entries)
@@ -132,7 +132,7 @@ impl DemoAuthenticator {
 
     /// Returns the owner of each factor that was added to the browser's simulated app, newest first. Deleted factors
     /// count too.
-    pub async fn users(&self, browser: Option<DeviceId>) -> Result<Vec<UserId>> {
+    pub async fn users(&self, browser: Option<BrowserId>) -> Result<Vec<UserId>> {
         Ok(self.load(browser).await?.iter().map(|entry| entry.user).collect())
     }
 
@@ -142,7 +142,12 @@ impl DemoAuthenticator {
     }
 
     /// Adds a newly enrolled factor to the browser's simulated app. Returns the ID to store in the browser's cookie.
-    pub async fn add(&self, context: &SessionContext, browser: Option<DeviceId>, factor: FactorId) -> Result<DeviceId> {
+    pub async fn add(
+        &self,
+        context: &SessionContext,
+        browser: Option<BrowserId>,
+        factor: FactorId,
+    ) -> Result<BrowserId> {
         self.update(browser, |entries| _ = find_or_insert(entries, context, factor)).await
     }
 
@@ -155,9 +160,9 @@ impl DemoAuthenticator {
     pub async fn press(
         &self,
         context: &SessionContext,
-        browser: Option<DeviceId>,
+        browser: Option<BrowserId>,
         factor: FactorId,
-    ) -> Result<DeviceId> {
+    ) -> Result<BrowserId> {
         let code = self.codes(context, browser).await?.into_iter().find(|code| code.factor == factor);
         let Some(MovingFactor::Counter(counter)) = code.map(|code| code.moving_factor) else {
             return Err(Refusal::NotEnrolled.into());
@@ -167,7 +172,7 @@ impl DemoAuthenticator {
     }
 
     /// Removes a factor from the browser's simulated app. The factor stays enrolled on the server.
-    pub async fn remove(&self, browser: DeviceId, factor: FactorId) -> Result<()> {
+    pub async fn remove(&self, browser: BrowserId, factor: FactorId) -> Result<()> {
         self.update(Some(browser), |entries| entries.retain(|entry| entry.factor != factor)).await.map(drop)
     }
 
@@ -187,14 +192,14 @@ impl DemoAuthenticator {
         Ok(codes)
     }
 
-    async fn load(&self, browser: Option<DeviceId>) -> Result<Vec<Entry>> {
+    async fn load(&self, browser: Option<BrowserId>) -> Result<Vec<Entry>> {
         let Some(browser) = browser else { return Ok(Vec::new()) };
         Ok(self.backend.get(&tables::entries(browser)).await?.unwrap_or_default())
     }
 
     /// Applies `change` to the browser's authenticator entries, and returns the browser's ID. Concurrent updates can
     /// overwrite each other, which is acceptable because only one person uses a browser.
-    async fn update(&self, browser: Option<DeviceId>, change: impl FnOnce(&mut Vec<Entry>)) -> Result<DeviceId> {
+    async fn update(&self, browser: Option<BrowserId>, change: impl FnOnce(&mut Vec<Entry>)) -> Result<BrowserId> {
         let backend = &self.backend;
         let mut entries = self.load(browser).await?;
         // Replace an unknown browser ID with a new ID, because an attacker may have planted the cookie (session

@@ -3,7 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "defines store keys")]
 
 use postern_core::engine::{KIB, RecordKey};
-use postern_core::model::{DeviceId, FactorId, UserId};
+use postern_core::model::{BrowserId, FactorId, UserId};
 use serde::{Deserialize, Serialize};
 
 /// An entry in the simulated authenticator app. Refers to a TOTP or HOTP factor that was enrolled in this browser.
@@ -16,7 +16,7 @@ pub(super) struct Entry {
 }
 
 /// Returns the store key of a browser's authenticator entries, which are ordered newest first.
-pub(super) fn entries(browser: DeviceId) -> RecordKey<Vec<Entry>> {
+pub(super) fn entries(browser: BrowserId) -> RecordKey<Vec<Entry>> {
     // 8 KiB fits the maximum of 50 entries.
     RecordKey::new(browser, "demo-authenticator", 8 * KIB)
 }

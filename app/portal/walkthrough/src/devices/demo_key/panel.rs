@@ -1,7 +1,7 @@
 //! The panel that lets a demo user sign in or re-authenticate with a simulated passkey. Only one account has such a
 //! passkey: the employee of the demo's sample company.
 
-use postern_core::factor::security_key::{KIND, is_demo_key};
+use postern_core::factor::passkey::{KIND, is_demo_key};
 use postern_core::model::User;
 use postern_identity::factor_method::FactorAnswer;
 use postern_sign_in::hooks::DemoKeyPanel;

@@ -8,11 +8,11 @@
 use std::sync::Arc;
 
 use postern_core::engine::Result;
-use postern_core::factor::security_key::AuthenticationResponse;
+use postern_core::factor::passkey::AuthenticationResponse;
 use postern_core::model::{Refusal, SessionContext, UserId};
 use postern_identity::sessions::SessionService;
 use postern_identity::{Backend, IdentityServices};
-use postern_sign_in::factors::webauthn::SecurityKeys;
+use postern_sign_in::factors::passkey::PasskeyService;
 
 use super::software_key::{KeyModel, SoftwareKey};
 
@@ -27,7 +27,7 @@ const NO_COUNTER: u32 = 0;
 pub struct DemoKey {
     backend: Arc<Backend>,
     sessions: Arc<SessionService>,
-    keys: SecurityKeys,
+    keys: PasskeyService,
 }
 
 impl DemoKey {
@@ -36,7 +36,7 @@ impl DemoKey {
         Self {
             backend: identity.backend.clone(),
             sessions: identity.sessions.clone(),
-            keys: SecurityKeys::new(identity).at_configured_origin(),
+            keys: PasskeyService::new(identity).at_configured_origin(),
         }
     }
 
@@ -48,7 +48,7 @@ impl DemoKey {
     /// Registers the simulated passkey for the session's user. Does nothing if the passkey is already registered.
     ///
     /// # Errors
-    /// Fails like [`SecurityKeys::begin_registration`] and [`SecurityKeys::finish_registration`].
+    /// Fails like [`PasskeyService::begin_registration`] and [`PasskeyService::finish_registration`].
     pub async fn register(&self, context: &SessionContext) -> Result<()> {
         let key = self.key(context.session.user)?;
         if self.stored_count(context, &key).await?.is_some() {
@@ -84,7 +84,7 @@ impl DemoKey {
     /// Registers the simulated passkey if necessary, and authenticates with it. Returns the accepted assertion as JSON.
     ///
     /// # Errors
-    /// Fails like [`Self::register`], [`Self::answer`] and [`SecurityKeys::finish_authentication`].
+    /// Fails like [`Self::register`], [`Self::answer`] and [`PasskeyService::finish_authentication`].
     pub async fn verify(&self, context: &SessionContext) -> Result<String> {
         self.register(context).await?;
 

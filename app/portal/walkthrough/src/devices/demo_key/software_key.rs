@@ -2,7 +2,7 @@
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Result};
-use postern_core::factor::security_key::{
+use postern_core::factor::passkey::{
     CreationChallengeResponse, DEMO_KEY_AAGUID, RegistrationResponse, RequestChallengeResponse,
 };
 use postern_core::model::Refusal;

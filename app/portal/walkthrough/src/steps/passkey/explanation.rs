@@ -1,8 +1,8 @@
 //! Shows a visitor the data that their passkey has signed.
 
 use data_encoding::HEXLOWER;
-use postern_core::factor::security_key::{AuthenticationResponse, SignedData, is_demo_key};
-use postern_sign_in::factors::webauthn::Key;
+use postern_core::factor::passkey::{AuthenticationResponse, SignedData, is_demo_key};
+use postern_sign_in::factors::passkey::EnrolledPasskey;
 use postern_web::ui::prelude::*;
 
 use crate::steps::diagram::{Cell, Device, Diagram, Direction, Row, Transfer};
@@ -24,7 +24,7 @@ pub(super) struct Explanation {
 impl Explanation {
     /// Extracts the values to display from an accepted `AuthenticationResponseJSON`. Returns `None` if the response is
     /// not from `key`.
-    pub fn new(answer: &str, key: &Key) -> Option<Self> {
+    pub fn new(answer: &str, key: &EnrolledPasskey) -> Option<Self> {
         let response = AuthenticationResponse::parse(answer).ok()?;
         if response.credential_id() != key.state.credential_id {
             return None;

@@ -1,22 +1,22 @@
 //! The form handlers of `/security-keys`, which register, verify, rename and remove passkeys.
 
 use postern_core::assurance::OwnerAction;
-use postern_core::factor::security_key::{AuthenticationResponse, KIND, RegistrationResponse};
+use postern_core::factor::passkey::{AuthenticationResponse, KIND, RegistrationResponse};
 use postern_identity::accounts::checked_name;
+use postern_sign_in::factors::passkey::{CeremonyForm, PasskeyService, parse_id};
 use postern_sign_in::factors::recovery::{RecoveryCodeService, after_setup};
-use postern_sign_in::factors::webauthn::{CeremonyForm, SecurityKeys, parse_id};
 use postern_web::ui::prelude::*;
 
 use crate::attacks::remember_answer;
 use crate::devices::demo_key::DemoKey;
 
-pub(super) const PAGE: Page = Page::SECURITY_KEYS;
+pub(super) const PAGE: Page = Page::PASSKEYS;
 
 #[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm<IdentityServices>)]
 pub(super) async fn register(name: Text, answer: SecretText) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Register::state();
-    let keys = SecurityKeys::new(&identity);
+    let keys = PasskeyService::new(&identity);
     let recovery_codes = RecoveryCodeService::new(&identity);
 
     let name = name.optional().map(checked_name).transpose()?;
@@ -36,7 +36,7 @@ pub(super) async fn register(name: Text, answer: SecretText) -> UiResult {
 pub(super) async fn authenticate(answer: SecretText) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Authenticate::state();
-    let keys = SecurityKeys::new(&identity);
+    let keys = PasskeyService::new(&identity);
 
     let answer = answer.required()?.trim();
     let response = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
@@ -66,7 +66,7 @@ pub(super) async fn use_demo_key() -> UiResult {
 pub(super) async fn rename(key: Text, name: Text) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Rename::state();
-    let keys = SecurityKeys::new(&identity);
+    let keys = PasskeyService::new(&identity);
     keys.rename(&visitor.context, parse_id(key.text())?, name.text()).await?;
     Ok(Reply::done(Outcome::Renamed, PAGE))
 }
@@ -80,7 +80,7 @@ pub(super) async fn summarize_rename(me: SignedIn, form: Rename) -> UiResult<Act
 pub(super) async fn remove(key: Text) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Remove::state();
-    let keys = SecurityKeys::new(&identity);
+    let keys = PasskeyService::new(&identity);
 
     let id = parse_id(key.text())?;
     if visitor.context.is_signed_in() {

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use postern_sign_in::factors::webauthn::{Key, WithoutPasskey};
+use postern_sign_in::factors::passkey::{EnrolledPasskey, WithoutPasskey};
 use postern_web::ui::prelude::*;
 
 use super::forms::{Register, RegistrationForm, Remove, Rename};
 
 /// The view model of a user's passkey list.
 pub(crate) struct KeyList {
-    pub keys: Vec<Key>,
+    pub keys: Vec<EnrolledPasskey>,
     pub max_keys: usize,
     pub flash: FlashMessage,
     /// Each passkey's approval code: a short hash that the user reads out so that an admin can identify the passkey. A
@@ -19,7 +19,7 @@ pub(crate) struct KeyList {
 
 impl KeyList {
     /// Returns the most recently used passkey.
-    pub fn last_used(&self) -> Option<&Key> {
+    pub fn last_used(&self) -> Option<&EnrolledPasskey> {
         self.keys.iter().filter(|key| key.record.last_used_at.is_some()).max_by_key(|key| key.record.last_used_at)
     }
 
@@ -27,7 +27,7 @@ impl KeyList {
         let Self { keys, max_keys, flash, approval_codes } = self;
         let count = keys.len();
 
-        let card = |key: Key| {
+        let card = |key: EnrolledPasskey| {
             let approval_code = approval_codes.get(&key.record.id).cloned();
             key_card(key, approval_code, &flash)
         };
@@ -84,7 +84,11 @@ fn new_key_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
     }
 }
 
-fn key_card(Key { record, state }: Key, approval_code: Option<String>, flash: &FlashMessage) -> impl IntoView + use<> {
+fn key_card(
+    EnrolledPasskey { record, state }: EnrolledPasskey,
+    approval_code: Option<String>,
+    flash: &FlashMessage,
+) -> impl IntoView + use<> {
     let id = record.id;
     let name = record.name;
     let added = record.added_at;

@@ -1,10 +1,10 @@
 //! `/security-keys`: shows the walkthrough's passkey step to anonymous visitors, and lists a signed-in user's passkeys.
 
-use postern_core::factor::security_key::KIND;
+use postern_core::factor::passkey::KIND;
 use postern_core::model::NextAttempt;
 use postern_core::rules::limits;
-use postern_sign_in::factors::webauthn::{
-    Key, KeyWording, NoScriptNote, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, SecurityKeys,
+use postern_sign_in::factors::passkey::{
+    EnrolledPasskey, NoScriptNote, PASSKEYS_SCRIPT, PasskeyService, PasskeyWording, Passkeys, ScriptNotes,
 };
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
@@ -16,7 +16,7 @@ use super::step::PasskeyStep;
 use crate::attacks::{self, AttackServices, Target};
 use crate::progress::{NextStep, NextStepButton, with_rail};
 
-const SCRIPTS: &[&str] = &["countdown.js", "security-key.js", PASSKEYS_SCRIPT];
+const SCRIPTS: &[&str] = &["countdown.js", "webauthn.js", PASSKEYS_SCRIPT];
 
 pub fn routes(identity: &IdentityServices) -> Router {
     let mut router = Router::new()
@@ -33,7 +33,7 @@ pub fn routes(identity: &IdentityServices) -> Router {
 
 async fn load_page(FactorOwner(visitor): FactorOwner, State(identity): State<IdentityServices>) -> UiResult {
     let attacks = AttackServices::new(&identity);
-    let service = SecurityKeys::new(&identity);
+    let service = PasskeyService::new(&identity);
     let flash = visitor.flash(PAGE).await?;
     let state = visitor.state().await?;
     let next_attempt = identity.verifier.next_attempt(state.session.user, &KIND, state.now).await?;
@@ -44,7 +44,7 @@ async fn load_page(FactorOwner(visitor): FactorOwner, State(identity): State<Ide
     let note = flash_note(&flash, &keys, next_attempt, state.now);
     let next = NextStep::after(&state, PAGE);
     let is_account = visitor.context.is_signed_in();
-    let approval_code = |key: &Key| Some((key.record.id, state.approval_code(&key.record)?));
+    let approval_code = |key: &EnrolledPasskey| Some((key.record.id, state.approval_code(&key.record)?));
     let approval_codes = keys.iter().filter(|_| is_account).filter_map(approval_code).collect();
     let list = KeyList { keys, max_keys: limits::max_keys(is_account), flash, approval_codes };
 
@@ -64,7 +64,12 @@ async fn load_page(FactorOwner(visitor): FactorOwner, State(identity): State<Ide
 }
 
 /// Returns the status banner for the last form submission, or for an active backoff or lockout.
-pub(super) fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, now: Timestamp) -> Option<NoteView> {
+pub(super) fn flash_note(
+    flash: &FlashMessage,
+    keys: &[EnrolledPasskey],
+    next: NextAttempt,
+    now: Timestamp,
+) -> Option<NoteView> {
     let success = match flash.outcome() {
         Some(Outcome::KeyAdded) => keys.iter().max_by_key(|key| key.record.added_at).map(|key| {
             Message::new(t!("webauthn-registered", key = &key.record.name), t!("webauthn-registered", "text"))
@@ -83,7 +88,7 @@ pub(super) fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextAttempt, 
     };
 
     let cloned = keys.iter().find(|key| flash.refusal() == Some(&Refusal::Cloned { factor: key.record.id }));
-    let wording = KeyWording { key_name: cloned.map(|key| key.record.name.clone()), in_challenge: false };
+    let wording = PasskeyWording { key_name: cloned.map(|key| key.record.name.clone()), in_challenge: false };
     success.map(NoteView::done).or_else(|| AnswerState::new(flash.refusal(), next, now, &wording).note)
 }
 

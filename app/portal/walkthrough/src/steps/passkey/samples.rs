@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use postern_core::factor::security_key::{DEMO_KEY_AAGUID, KIND, SignedData, State};
+use postern_core::factor::passkey::{DEMO_KEY_AAGUID, KIND, SignedData, State};
 use postern_core::model::{FactorRecord, NextAttempt, RequestField};
-use postern_sign_in::factors::webauthn::Key;
+use postern_sign_in::factors::passkey::EnrolledPasskey;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -36,7 +36,7 @@ fn key_list(count: u8, used: u8, aaguid: [u8; 16], flash: FlashMessage) -> KeyLi
         let transports = vec!["usb".to_owned(), "nfc".to_owned()];
         let state = State { transports, aaguid, verified: n == 1, discoverable: Some(n == 1), ..State::default() };
         let record = FactorRecord::confirmed(id(n), KIND, format!("Security key {n}"), state.write(), at());
-        Key { record: FactorRecord { last_used_at: (n <= used).then(at), ..record }, state }
+        EnrolledPasskey { record: FactorRecord { last_used_at: (n <= used).then(at), ..record }, state }
     };
     KeyList { keys: (1..=count).map(key).collect(), max_keys: 20, flash, approval_codes: BTreeMap::new() }
 }

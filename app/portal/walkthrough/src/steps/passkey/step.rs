@@ -1,7 +1,7 @@
 //! The walkthrough's passkey step, which `/security-keys` shows to anonymous visitors.
 
-use postern_core::factor::security_key::is_demo_key;
-use postern_sign_in::factors::webauthn::{NoScriptNote, ScriptNotes, WithoutPasskey};
+use postern_core::factor::passkey::is_demo_key;
+use postern_sign_in::factors::passkey::{NoScriptNote, ScriptNotes, WithoutPasskey};
 use postern_web::ui::prelude::*;
 
 use super::explanation::Explanation;

@@ -7,7 +7,9 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator as _, IntoStaticStr, VariantArray};
 use subtle::ConstantTimeEq as _;
 
-use crate::model::{AppPasswordId, AppPasswordValue, ChangeNumber, FactorId, IdError, Secret, Timestamp, secret};
+use crate::model::{
+    AdminTokenId, AppPasswordValue, ChangeNumber, FactorId, IdError, Secret, Timestamp, UserId, secret,
+};
 
 /// What an account may do in the admin console and API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
@@ -128,7 +130,7 @@ pub struct OwnerConfirmation {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct AdminToken {
     /// Identifies the token within its account.
-    pub id: AppPasswordId,
+    pub id: AdminTokenId,
     #[serde(with = "secret::bytes")]
     digest: Secret<Vec<u8>>,
     /// The name that its creator chose.
@@ -160,7 +162,7 @@ impl AdminToken {
         validity: Range<Timestamp>,
     ) -> Self {
         Self {
-            id: value.0.id,
+            id: value.id(),
             digest: Secret::new(value.0.digest().to_vec()),
             name,
             scopes,
@@ -179,16 +181,31 @@ impl AdminToken {
 
     /// Returns whether `value` is this token. Compares in constant time.
     pub fn matches(&self, value: &AdminTokenValue) -> bool {
-        self.id == value.0.id && self.digest.expose().as_slice().ct_eq(&value.0.digest()).into()
+        self.id == value.id() && self.digest.expose().as_slice().ct_eq(&value.0.digest()).into()
     }
 }
 
 /// An admin token as its owner presents it: the format of an app password, with another prefix.
 #[derive(Clone, Debug)]
-pub struct AdminTokenValue(pub AppPasswordValue);
+pub struct AdminTokenValue(AppPasswordValue);
 
 impl AdminTokenValue {
     const PREFIX: &str = "postern_admin_";
+
+    /// Creates a token of the account `user`. `secret` must be random.
+    pub fn new(user: UserId, id: AdminTokenId, secret: [u8; 16]) -> Self {
+        Self(AppPasswordValue::new(user, (*id.as_bytes()).into(), secret))
+    }
+
+    /// Returns the account that has created the token.
+    pub const fn user(&self) -> UserId {
+        self.0.user
+    }
+
+    /// Returns the id of the token within its account.
+    pub fn id(&self) -> AdminTokenId {
+        (*self.0.id.as_bytes()).into()
+    }
 
     /// Returns the text that is shown once.
     pub fn to_text(&self) -> Secret<String> {
@@ -211,7 +228,7 @@ mod tests {
 
     #[test]
     fn admin_token_from_a_clock_that_was_ahead_is_not_live() {
-        let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
+        let value = AdminTokenValue::new([1; 16].into(), [2; 16].into(), [3; 16]);
         let validity = Timestamp::from_secs(7_200)..Timestamp::from_secs(9_000);
         let token = AdminToken::new(&value, String::new(), Vec::new(), [4; 16].into(), validity);
         assert_eq!([0, 7_200, 9_000].map(|secs| token.is_live(Timestamp::from_secs(secs))), [false, true, false]);

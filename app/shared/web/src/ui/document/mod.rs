@@ -216,8 +216,9 @@ pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> 
 }
 
 fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
-    let leads_to_gate = ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::GATE);
-    let fragment_script = leads_to_gate.then_some(FRAGMENT_SCRIPT);
+    let leads_to_forward_auth =
+        ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::FORWARD_AUTH);
+    let fragment_script = leads_to_forward_auth.then_some(FRAGMENT_SCRIPT);
     let person = Visitor::with_current(Visitor::person).flatten();
     let has_role = Visitor::with_current(Visitor::has_role).unwrap_or_default();
     let has_session = Visitor::with_current(|_| ()).is_some();

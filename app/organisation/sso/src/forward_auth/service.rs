@@ -1,0 +1,310 @@
+//! Evaluates forward auth access rules.
+
+use std::sync::Arc;
+
+use postern_applications::rules::{Method, Requirement, Unmatched};
+use postern_applications::{Application, Catalog, Monitor, Principal, Registry, RemoteUser, Source};
+use postern_core::engine::InternalError;
+use postern_core::model::Target;
+use postern_core::model::host::is_within;
+use postern_core::model::{FactorLevel, Network, Timestamp, User};
+use postern_core::rules::level::Level;
+use postern_core::rules::limits::CLOCK_SKEW;
+use postern_identity::audit::{ActorKind, AuditedApplication};
+use postern_identity::sessions::{ApplicationUse, SessionState};
+use postern_identity::{IdentityServices, Settings};
+
+use super::error::{CookieState, ForwardAuthRefusal, Result, UseCaseError};
+use super::token_service::Tokens;
+use super::tokens::{CookieClaims, GateCookie, Scope};
+
+/// The forward auth service.
+#[derive(Clone)]
+pub struct ForwardAuth {
+    pub(super) identity: IdentityServices,
+    pub(super) registry: Registry,
+    pub(super) monitor: Monitor,
+    pub(super) tokens: Arc<Tokens>,
+}
+
+/// The original request that a reverse proxy wants authorized.
+#[derive(Clone, Copy, Debug)]
+pub struct ProxiedRequest<'a> {
+    pub target: &'a Target,
+    pub method: &'a Method,
+    /// The values of the host's own gate cookie.
+    pub host_cookies: &'a [&'a str],
+    /// The values of the gate cookie that a domain shares.
+    pub shared_cookies: &'a [&'a str],
+    /// The client's IP network.
+    pub network: Network,
+}
+
+/// The authenticated user, as passed to the application. All strings are empty for public requests.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Identity {
+    /// The account id, email address or user name, depending on [`RemoteUser`].
+    pub user: String,
+    /// The normalised email address, unique among accounts.
+    pub email: String,
+    /// The display name in UTF-8, or else the email address in its original spelling.
+    pub name: String,
+    /// The names under which the application receives the account's groups.
+    pub groups: Vec<String>,
+    pub level: u8,
+}
+
+/// The signed-in user whose request was refused.
+pub(crate) struct RefusedUser {
+    pub address: String,
+    /// The groups named by the first rule that excludes the user. The addresses in a rule are never disclosed.
+    pub missing_groups: Vec<String>,
+}
+
+impl RefusedUser {
+    /// Returns `None` unless the session has an account. `excluding` is the requirement that does not list it.
+    pub fn new(state: &SessionState, excluding: Option<&Requirement>) -> Option<Self> {
+        let groups = excluding.into_iter().flat_map(Requirement::groups).map(ToString::to_string);
+        Some(Self { address: state.address().ok()??.to_string(), missing_groups: groups.collect() })
+    }
+}
+
+/// Checks all access requirements. On failure, prefers an error that step-up cannot resolve.
+pub(super) fn check_each(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Result<()>) -> Result<()> {
+    let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
+        Ok(()) => 2,
+        Err(UseCaseError::Refused(refusal)) if refusal.is_resolvable() => 1,
+        Err(_) => 0,
+    });
+    worst.ok_or(ForwardAuthRefusal::Unmatched(Unmatched::NoRule))?
+}
+
+impl ForwardAuth {
+    pub fn new(identity: &IdentityServices, registry: Registry, monitor: Monitor) -> Self {
+        let tokens = Arc::new(Tokens::new(identity.backend.clone()));
+        Self { identity: identity.clone(), registry, monitor, tokens }
+    }
+
+    /// Returns the catalog that decides about a host. The rules file stays in force while the store is unavailable.
+    pub(super) async fn catalog_for(&self, target: &Target) -> Result<Arc<Catalog>, InternalError> {
+        let last_known = self.registry.last_known();
+        if last_known.gate().rules.covers(target.host()) { Ok(last_known) } else { self.registry.current().await }
+    }
+
+    /// Returns what a proxy's request must meet, as [`Catalog::requirements`] does, and notes it for its application.
+    pub(super) async fn receive<'c>(
+        &self,
+        catalog: &'c Catalog,
+        request: ProxiedRequest<'_>,
+    ) -> Result<Option<Vec<&'c Requirement>>, ForwardAuthRefusal> {
+        let requirements = catalog.requirements(request.target, request.method).map_err(ForwardAuthRefusal::Unmatched);
+        if let Some(application) = catalog.application_at(request.target.host()) {
+            self.monitor.note_request(&application.id);
+        }
+        if let Err(refusal) = requirements {
+            self.record_refusal(catalog, request, refusal, None).await;
+        }
+        requirements
+    }
+
+    /// Authorizes a request using its gate cookie. Costs at most one store read, and one renewal a minute per session.
+    ///
+    /// # Errors
+    ///
+    /// The [`ForwardAuthRefusal`] of the rule that the request does not meet.
+    pub async fn check(&self, request: ProxiedRequest<'_>) -> Result<Identity> {
+        let catalog = self.catalog_for(request.target).await?;
+        let Some(requirements) = self.receive(&catalog, request).await? else {
+            return Ok(Identity::default());
+        };
+
+        let domain = catalog.gate().shared_domain(request.target.host(), &requirements);
+        let (claims, mut state) = self.load_session(domain, request).await?;
+        // A stolen gate cookie must not gain privileges from a later step-up.
+        let level = state.level.min(claims.level);
+        let principal = self.admit(&catalog, request, &requirements, &state, level, claims.issued_at).await?;
+        let at_host = catalog.application_at(request.target.host());
+        let application = &audited_application(at_host, request.target);
+        let handle = state.session.handle;
+        let access = ApplicationUse { application, by: ActorKind::Session, level, network: request.network };
+        let remember =
+            |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(&application.name));
+        self.identity.sessions.record_access(&mut state, access, remember).await?;
+        Ok(identity(&catalog, at_host, &state, level, principal))
+    }
+
+    /// Checks a browser's session, with this level and its proofs up to `until`. Records a refusal that the person
+    /// cannot overcome with the factors that they have.
+    async fn admit(
+        &self,
+        catalog: &Catalog,
+        request: ProxiedRequest<'_>,
+        requirements: &[&Requirement],
+        state: &SessionState,
+        level: Level,
+        until: Timestamp,
+    ) -> Result<Principal> {
+        let principal = principal_of(state, catalog, &self.identity.backend.settings)?;
+        let checked = check_each(requirements, |it| check_session(it, &principal, state, level, until));
+        if let Err(UseCaseError::Refused(refusal)) = checked
+            && refusal.is_final_for(&principal)
+        {
+            self.record_refusal(catalog, request, refusal, Some(state)).await;
+        }
+        checked.map(|()| principal)
+    }
+
+    /// Keeps a refusal for admins, if the host belongs to an application.
+    pub(super) async fn record_refusal(
+        &self,
+        catalog: &Catalog,
+        request: ProxiedRequest<'_>,
+        refusal: ForwardAuthRefusal,
+        state: Option<&SessionState>,
+    ) {
+        let Some(application) = catalog.application_at(request.target.host()) else { return };
+        let refusal = refusal.to_record(state, Some(request.target.path()), self.identity.backend.now());
+        Box::pin(self.monitor.record_refusal(&application.id, refusal, request.network)).await;
+    }
+
+    /// Returns the host's own gate cookie, or the one that `domain` shares.
+    fn choose_cookie(&self, domain: Option<&str>, request: ProxiedRequest<'_>) -> Result<CookieClaims, CookieState> {
+        let own = self.tokens.read_cookie(Scope::Host(request.target.host()), request.host_cookies);
+        let Some(domain) = domain else { return own };
+
+        // Every host of the domain can copy this one, so it is not phishing-resistant.
+        let shared = self.tokens.read_cookie(Scope::Domain(domain), request.shared_cookies);
+        let shared = shared.map(|claims| CookieClaims { level: claims.level.limited_to(FactorLevel::Code), ..claims });
+
+        // Either may be left from an earlier session. A refusal renews the shared one, which must then win.
+        let is_newer = |own: &CookieClaims, shared: &CookieClaims| {
+            shared.issued_at < own.issued_at && own.issued_at <= self.identity.backend.now() + CLOCK_SKEW
+        };
+        match (own, shared) {
+            (Ok(own), Ok(shared)) if is_newer(&own, &shared) => Ok(own),
+            (Ok(own), Err(_)) => Ok(own),
+            (_, shared) => shared,
+        }
+    }
+
+    async fn load_session(
+        &self,
+        domain: Option<&str>,
+        request: ProxiedRequest<'_>,
+    ) -> Result<(CookieClaims, SessionState)> {
+        let claims = self.choose_cookie(domain, request).map_err(ForwardAuthRefusal::SignIn)?;
+        let session_ended = ForwardAuthRefusal::SignIn(CookieState::Invalid);
+        let admitted = self.identity.sessions.touch_as_of(&claims.context(request.network), claims.generation).await;
+        let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
+        Ok((claims, state))
+    }
+
+    /// Describes the user of a request that [`check`](Self::check) has refused. Returns `None` if nobody is signed in,
+    /// no rule matches, or the account cannot be read.
+    pub(super) async fn find_refused_user(&self, request: ProxiedRequest<'_>) -> Option<RefusedUser> {
+        let catalog = self.registry.last_known();
+        let requirements = catalog.requirements(request.target, request.method).ok()??;
+        let domain = catalog.gate().shared_domain(request.target.host(), &requirements);
+        let (_, state) = self.load_session(domain, request).await.ok()?;
+        self.refused_user(request.target, request.method, &state)
+    }
+
+    /// Like [`find_refused_user`](Self::find_refused_user), for a session that is already loaded.
+    pub(super) fn refused_user(&self, target: &Target, method: &Method, state: &SessionState) -> Option<RefusedUser> {
+        let catalog = self.registry.last_known();
+        let requirements = catalog.requirements(target, method).ok()??;
+        let principal = principal_of(state, &catalog, &self.identity.backend.settings).ok()?;
+        RefusedUser::new(state, requirements.into_iter().find(|it| it.for_account(principal.candidate()).is_none()))
+    }
+
+    /// Issues a gate cookie if the session may access `target`. Returns `None` if `target` is public.
+    ///
+    /// # Errors
+    ///
+    /// The [`ForwardAuthRefusal`] of the rule that the session does not meet.
+    pub async fn issue_cookie(
+        &self,
+        target: &Target,
+        method: &Method,
+        state: &SessionState,
+        network: Network,
+    ) -> Result<Option<GateCookie>> {
+        let catalog = self.catalog_for(target).await?;
+        let Some(requirements) = catalog.requirements(target, method).map_err(ForwardAuthRefusal::Unmatched)? else {
+            return Ok(None);
+        };
+        let request = ProxiedRequest { target, method, host_cookies: &[], shared_cookies: &[], network };
+        self.admit(&catalog, request, &requirements, state, state.level, state.now).await?;
+
+        let host = target.host();
+        let scope = catalog.gate().shared_domain(host, &requirements).map_or(Scope::Host(host), Scope::Domain);
+        Ok(Some(self.tokens.issue_cookie(scope, state)?))
+    }
+
+    /// Returns whether the gate cookie for a request has to be fetched with a one-time code.
+    pub(super) fn needs_code(&self, target: &Target, method: &Method) -> bool {
+        let catalog = self.registry.last_known();
+        let requirements = catalog.requirements(target, method).ok().flatten().unwrap_or_default();
+        !self.can_set_cookie(catalog.gate().shared_domain(target.host(), &requirements))
+    }
+
+    /// Returns whether the portal itself can set a gate cookie with this [domain](GateCookie::domain).
+    pub(super) fn can_set_cookie(&self, domain: Option<&str>) -> bool {
+        domain.is_some_and(|domain| is_within(self.registry.last_known().portal_host(), domain))
+    }
+
+    /// Returns whether a `Host` header names the portal itself.
+    pub(super) fn is_portal(&self, host: &str) -> bool {
+        Target::new("https", host, "/").is_ok_and(|target| target.host() == self.registry.last_known().portal_host())
+    }
+}
+
+/// Returns the application under which the audit log lists a request. A wildcard of the rules file stands for many
+/// applications, so there the name is the host.
+pub(super) fn audited_application(application: Option<&Application>, target: &Target) -> AuditedApplication {
+    match application {
+        Some(stored) if stored.source == Source::Store => stored.audited(),
+        other => AuditedApplication { id: other.map(|it| it.id.clone()), name: target.host().to_owned() },
+    }
+}
+
+pub(super) fn identity(
+    catalog: &Catalog,
+    application: Option<&Application>,
+    state: &SessionState,
+    level: Level,
+    principal: Principal,
+) -> Identity {
+    let email = principal.address.normalized();
+    let chosen = application.and_then(|it| it.proxy()?.remote_user);
+    let user = match chosen.unwrap_or_else(|| catalog.gate().remote_user) {
+        RemoteUser::Id => state.session.user.to_string(),
+        RemoteUser::Email => email.clone(),
+        RemoteUser::UserName => state.account().map(|account| account.user_name.to_string()).unwrap_or_default(),
+    };
+    let name = state.account().and_then(|account| account.display_name.clone());
+    let name = name.unwrap_or_else(|| principal.address.to_punycode());
+    let groups = application.map(|it| it.sent_names(principal.groups)).unwrap_or_default();
+    Identity { user, email, name, groups, level: level.number() }
+}
+
+/// Returns the account of a session. Fails with [`ForwardAuthRefusal::SignIn`] for a visitor.
+pub(crate) fn principal_of(state: &SessionState, catalog: &Catalog, settings: &Settings) -> Result<Principal> {
+    Ok(Principal::of(state.session.user, state.user(), catalog.groups(), settings)?
+        .ok_or(ForwardAuthRefusal::SignIn(CookieState::Invalid))?)
+}
+
+/// Checks a session of `principal` against an access requirement. Verifications after `until` are ignored.
+pub(crate) fn check_session(
+    requirement: &Requirement,
+    principal: &Principal,
+    state: &SessionState,
+    level: Level,
+    until: Timestamp,
+) -> Result<()> {
+    let mut proofs = state.user().proofs(state.session.handle).to_vec();
+    // Allow for clock skew between instances.
+    proofs.retain(|proof| proof.at <= until + CLOCK_SKEW);
+    principal.check(requirement, level, &proofs, state.now).map_err(ForwardAuthRefusal::Session)?;
+    if state.must_enrol { Err(ForwardAuthRefusal::SecondFactorNeeded.into()) } else { Ok(()) }
+}

@@ -1,0 +1,29 @@
+//! The ids in the device cookie.
+//!
+//! The first four bytes of an id are a keyed hash of the account ID, so the server can replace the account's previous
+//! ID in the cookie without revealing the account. The last four are a MAC of the others.
+
+use postern_core::model::{BrowserId, UserId};
+use postern_core::seal::LookupKey;
+
+/// Turns random bytes into an id for a browser that signs in to `account`.
+pub(super) fn issue(lookup: &LookupKey, account: UserId, mut bytes: [u8; 16]) -> BrowserId {
+    bytes[..4].copy_from_slice(&lookup.hash("device", &[account.as_bytes()])[..4]);
+    let mac = mac_of(lookup, &bytes);
+    bytes[12..].copy_from_slice(&mac.to_be_bytes());
+    BrowserId::from(bytes)
+}
+
+/// Returns the hash of the account in a device id, if this portal has issued the id. That takes no store call, and
+/// is only good enough to choose a rate limit: the account may have forgotten the browser.
+pub(super) fn account_hash(lookup: &LookupKey, device: BrowserId) -> Option<u32> {
+    let bytes = device.as_bytes();
+    let account = u32::from_be_bytes(*bytes.first_chunk()?);
+    let mac = u32::from_be_bytes(*bytes.last_chunk()?);
+    (mac == mac_of(lookup, bytes)).then_some(account)
+}
+
+fn mac_of(lookup: &LookupKey, id: &[u8; 16]) -> u32 {
+    let hash = lookup.hash("device mac", &[&id[..12]]);
+    u32::from_be_bytes(std::array::from_fn(|index| hash[index]))
+}
