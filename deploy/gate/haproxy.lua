@@ -39,7 +39,7 @@ local function gate(txn)
     for _, name in ipairs({ "forwarded", "x-forwarded-prefix", "x-real-ip", "x-original-url", "x-rewrite-url" }) do
       txn.http:req_del_header(name)
     end
-    -- Allow only WebSocket upgrades. `Upgrade: h2c` would let a client smuggle requests past the gate.
+    -- Allow only WebSocket upgrades. `Upgrade: h2c` would let a client smuggle requests past forward auth.
     local upgrade = sent["upgrade"]
     if upgrade and (upgrade[1] or upgrade[0]:lower() ~= "websocket") then txn.http:req_del_header("upgrade") end
     for _, name in ipairs({ "x-forwarded-for", "x-forwarded-proto", "x-forwarded-host" }) do

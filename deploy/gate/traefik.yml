@@ -38,7 +38,7 @@ http:
           X-Forwarded-Prefix: ""
           X-Original-URL: ""
           X-Rewrite-URL: ""
-          # Allow only WebSocket upgrades. `Upgrade: h2c` would let a client smuggle requests past the gate.
+          # Allow only WebSocket upgrades. `Upgrade: h2c` would let a client smuggle requests past forward auth.
           # Traefik drops this header again unless the client asks for an upgrade.
           Upgrade: websocket
     postern-auth:

@@ -111,7 +111,7 @@ def verify_methods(email_code):
     browser.open(f"{ORIGIN}/email-code")
     submit("/forms/email-code/check", code=email_code)
 
-    browser.open(f"{ORIGIN}/security-keys")
+    browser.open(f"{ORIGIN}/passkeys")
     submit_passkey(create_credential)
     submit_passkey(get_assertion)
     check_progress()

@@ -79,7 +79,7 @@ test("approval updates the requester's open page", async ({ portal, start }) => 
 test("registered security key verifies", { tag: "@firefox-only" }, async ({ portal, start }) => {
   const browser = await start();
   await browser.addSecurityKey();
-  await browser.open(`${portal.origin}/security-keys`);
+  await browser.open(`${portal.origin}/passkeys`);
   await browser.press("Create a passkey");
   await browser.waitForText("Security key is registered.");
   await browser.press("Try it now");

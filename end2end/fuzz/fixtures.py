@@ -24,7 +24,7 @@ from authenticator import Authenticator, base64url
 ORIGIN = os.environ["PORTAL"]
 TIMEOUT_SECONDS = 60
 ADMIN = {"Authorization": "Basic " + base64.b64encode(b"admin:correct horse").decode()}
-# The gate refuses requests to the public host of the portal.
+# Forward auth refuses requests to the public host of the portal.
 GATE_HOST = {"Host": "127.0.0.1"}
 SHOP = "https://shop.example"
 RELYING_PARTY = {"rpId": "shop.example", "rpOrigin": SHOP}
@@ -358,13 +358,13 @@ def admin_token() -> dict[str, str]:
     key = Authenticator(ORIGIN)
     cookies = session_with_role("administrator", key)
     scopes = ["accounts:read", "accounts:support", "accounts:manage", "applications:manage", "roles:manage", "audit:read"]
-    call("POST", "/admin/api-tokens/create", form={"name": "Fuzzer", "days": "1", "scope": scopes}, cookies=cookies)
+    call("POST", "/admin/admin-tokens/create", form={"name": "Fuzzer", "days": "1", "scope": scopes}, cookies=cookies)
 
     # The form waits for the passkey, and is then repeated.
     options = call("POST", "/security-keys/authentication", cookies=cookies)["publicKey"]
     form = {"step-up": cookies["postern-step-up"], "answer": json.dumps(key.get(options))}
     call("POST", "/step-up/security-key", form=form, cookies=cookies)
-    url, headers = f"{ORIGIN}/forms/admin/api-tokens/create", {"Origin": ORIGIN}
+    url, headers = f"{ORIGIN}/forms/admin/admin-tokens/create", {"Origin": ORIGIN}
     page = requests.post(url, data=form, headers=headers, cookies=cookies, timeout=TIMEOUT_SECONDS)
     return {"Authorization": "Bearer " + re.search(r'id="secret"[^>]*>([^<]+)', page.text)[1]}
 

@@ -12,7 +12,7 @@ export interface Pair {
 
 export class ApiKeys extends BasePage {
   constructor(page: Page, monitor: Monitor) {
-    super(page, monitor, "/clients");
+    super(page, monitor, "/api-keys");
   }
 
   get address() {
@@ -70,7 +70,7 @@ export class ApiKeys extends BasePage {
 /** This page has no path of its own: it is the response to the form that creates or activates a key. */
 export class ApiSecret extends BasePage {
   constructor(page: Page, monitor: Monitor) {
-    super(page, monitor, "/forms/clients/activate");
+    super(page, monitor, "/forms/api-keys/activate");
   }
 
   get secret() {
@@ -106,7 +106,7 @@ export class DisableApiKey extends BasePage {
 
 export class DisableBySecret extends BasePage {
   constructor(page: Page, monitor: Monitor) {
-    super(page, monitor, "/clients/disable-by-secret");
+    super(page, monitor, "/api-keys/disable-by-secret");
   }
 
   async disable({ key, secret }: Pair) {
@@ -118,7 +118,7 @@ export class DisableBySecret extends BasePage {
 
 export class RotateApiKey extends BasePage {
   constructor(page: Page, monitor: Monitor) {
-    super(page, monitor, "/clients/rotate");
+    super(page, monitor, "/api-keys/rotate");
   }
 
   async rotate(old: Pair, fresh: Pair) {
@@ -126,6 +126,6 @@ export class RotateApiKey extends BasePage {
     await this.page.getByLabel(t("Old API secret")).fill(old.secret);
     await this.page.getByLabel(t("New API key")).fill(fresh.key);
     await this.page.getByLabel(t("New API secret")).fill(fresh.secret);
-    await this.press("Replace key");
+    await this.press("Rotate key");
   }
 }

@@ -131,7 +131,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "Remove hardware token": "Hardware-Token entfernen",
   "Remove method": "Methode entfernen",
   Rename: "Umbenennen",
-  "Replace key": "Schlüssel ersetzen",
+  "Rotate key": "Schlüssel ersetzen",
   "Replace the shares": "Anteile ersetzen",
   "Request code": "Code anfordern",
   Resynchronise: "Neu synchronisieren",

@@ -10,7 +10,7 @@ const VERIFY = /^(Try it now|Verify with a passkey)$/;
 
 export class Passkeys extends BasePage {
   constructor(page: Page, monitor: Monitor) {
-    super(page, monitor, "/security-keys");
+    super(page, monitor, "/passkeys");
   }
 
   get name() {

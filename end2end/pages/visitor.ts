@@ -102,7 +102,7 @@ export class Visitor {
     this.setup = new SetupPage(page, monitor);
     this.apiKeys = new ApiKeys(page, monitor);
     this.apiSecret = new ApiSecret(page, monitor);
-    this.disableApiKey = new DisableApiKey(page, monitor, "/clients/disable");
+    this.disableApiKey = new DisableApiKey(page, monitor, "/api-keys/disable");
     this.disableBySecret = new DisableBySecret(page, monitor);
     this.rotateApiKey = new RotateApiKey(page, monitor);
     this.vault = new VaultPage(page, monitor);

@@ -15,16 +15,16 @@ export const CODE_CLICKS = [
   click("button", texts.useCode, "/totp"),
   click("button", texts.next, "/hotp"),
   click("button", texts.useCode, "/hotp"),
-  click("link", texts.next, "/security-keys"),
+  click("link", texts.next, "/passkeys"),
 ];
 
 /** The clicks that register and verify a security key. */
 export const KEY_CLICKS = [
-  click("button", "Create a passkey", "/security-keys"),
-  click("button", "Try it now", "/security-keys"),
+  click("button", "Create a passkey", "/passkeys"),
+  click("button", "Try it now", "/passkeys"),
 ];
 
-export const DEMO_KEY_CLICK = click("button", "Use the demo key", "/security-keys");
+export const DEMO_KEY_CLICK = click("button", "Use the demo key", "/passkeys");
 
 export const RESULTS_CLICK = click("link", "See your results", "/try/results");
 

@@ -10,34 +10,34 @@ export const apiKeyScenarios: Record<string, Scenario> = {
   async "API key"(visitor, checkpoint) {
     const { apiKeys, apiSecret, disableApiKey, rotateApiKey, disableBySecret, page } = visitor;
     await apiKeys.open();
-    await checkpoint("clients-ask");
+    await checkpoint("api-keys-ask");
     await apiKeys.requestCode("ada");
-    await checkpoint("clients-ask-no-address");
+    await checkpoint("api-keys-ask-no-address");
     await apiKeys.requestCode("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
-    await checkpoint("clients-sent");
+    await checkpoint("api-keys-sent");
     const code = await visitor.readCode("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
     await apiKeys.type("12");
-    await checkpoint("clients-code-malformed");
+    await checkpoint("api-keys-code-malformed");
     await apiKeys.type(code);
-    await checkpoint("clients-none");
+    await checkpoint("api-keys-none");
     await apiKeys.activate("");
-    await checkpoint("clients-no-key-typed");
+    await checkpoint("api-keys-no-key-typed");
     await apiKeys.press("Email me a key");
-    await checkpoint("clients-key-sent");
+    await checkpoint("api-keys-key-sent");
     const key = await visitor.readKey();
     await apiKeys.press("Email me a key");
-    await checkpoint("clients-too-soon");
+    await checkpoint("api-keys-too-soon");
     await apiKeys.activate(MALFORMED);
-    await checkpoint("clients-no-such-key");
+    await checkpoint("api-keys-no-such-key");
     await apiKeys.activate(key);
-    await checkpoint("clients-secret");
+    await checkpoint("api-keys-secret");
     const pair = await apiSecret.pair();
     await apiSecret.confirmSaved();
-    await checkpoint("clients-one");
+    await checkpoint("api-keys-one");
     await apiKeys.activate(key);
-    await checkpoint("clients-already-activated");
+    await checkpoint("api-keys-already-activated");
     await apiKeys.row(key).locator("summary").click();
-    await checkpoint("clients-one-unfolded");
+    await checkpoint("api-keys-one-unfolded");
     await rotateApiKey.open();
     await checkpoint("rotate");
     await rotateApiKey.rotate(pair, { key, secret: WRONG });
@@ -54,7 +54,7 @@ export const apiKeyScenarios: Record<string, Scenario> = {
     await apiKeys.startDisabling(key);
     await checkpoint("disable");
     await disableApiKey.confirm();
-    await checkpoint("clients-disabled");
+    await checkpoint("api-keys-disabled");
     await page.getByText(t("The key was disabled.")).waitFor();
   },
 
@@ -63,17 +63,17 @@ export const apiKeyScenarios: Record<string, Scenario> = {
     await visitor.signInByEmail();
     const old = await visitor.createApiKey();
     await apiKeys.open();
-    await checkpoint("clients-of-account");
+    await checkpoint("api-keys-of-account");
     await apiKeys.create("");
-    await checkpoint("clients-no-name");
+    await checkpoint("api-keys-no-name");
     await apiKeys.create("Support portal");
-    await checkpoint("clients-created");
+    await checkpoint("api-keys-created");
     const fresh = await visitor.apiSecret.pair();
     await rotateApiKey.open();
     await rotateApiKey.rotate(old, fresh);
     await checkpoint("rotated");
     await apiKeys.open();
-    await checkpoint("clients-rotated");
+    await checkpoint("api-keys-rotated");
     await rotateApiKey.open();
     await rotateApiKey.rotate(old, { ...fresh, key: old.key });
     await checkpoint("rotate-wrong-pair");
@@ -85,6 +85,6 @@ export const apiKeyScenarios: Record<string, Scenario> = {
     await account.signOut();
     await visitor.confirmAddress(ADA);
     await apiKeys.open();
-    await checkpoint("clients-has-account");
+    await checkpoint("api-keys-has-account");
   },
 };

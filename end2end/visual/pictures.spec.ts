@@ -51,7 +51,7 @@ test("walkthrough is recorded, one frame per click", async ({ visitor }, testInf
     click("button", texts.phish, "/totp"),
     ...CODE_CLICKS.slice(4),
     DEMO_KEY_CLICK,
-    click("button", texts.phish, "/security-keys"),
+    click("button", texts.phish, "/passkeys"),
     RESULTS_CLICK,
     click("button", "Run 5 more attacks", "/try/results"),
   ];

@@ -12,7 +12,7 @@ use postern_app::Services;
 use postern_config::{Config, FrontPage};
 use postern_core::rules::Availability;
 use postern_edge::network::Proxies;
-use postern_edge::{Edge, health, proxy_report, trailing_slash};
+use postern_edge::{Edge, health, proxy_report, redirects};
 use postern_mfa_api::MfaApi;
 use postern_quorum::{Quorum, Streams};
 use postern_self_service::AccountPages;
@@ -156,7 +156,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         )
         // Added last, because the OpenAPI document covers all routes. It has no secrets, so BREACH does not apply.
         .merge(reference::routes(openapi).layer(CompressionLayer::new().quality(CompressionLevel::Fastest)))
-        .fallback(trailing_slash::redirect)
+        .fallback(redirects::redirect)
         .with_state(site.clone());
 
     Edge::new(config, site, sessions, services.mfa_api.clone(), proxies, requests_per_network, large_body_paths)

@@ -3,7 +3,7 @@
 //! | Signal | Effect |
 //! |---|---|
 //! | `SIGTERM`, `SIGINT` | Drains for the `drain` period, then shuts down. A second signal ends the period early. |
-//! | `SIGHUP` | Reloads the log filter, the gate and the mail server. |
+//! | `SIGHUP` | Reloads the log filter, forward auth and the mail server. |
 //! | `SIGUSR1`, `SIGUSR2` | Ignored. By default they would terminate the process. |
 //! | `SIGXFSZ` | Ignored, so that a file size limit has the same effect as a full disk. |
 

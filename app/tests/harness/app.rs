@@ -144,7 +144,7 @@ impl TestApp {
         Self::start(Options { store, seed: 5, ..self.peer() }).await
     }
 
-    /// Declares the rules of the gate, as `gate.rules_file` does.
+    /// Declares the rules of forward auth, as `gate.rules_file` does.
     pub fn declare_rules(&self, gate: GateSettings) {
         let applications = self.portal.applications.last_known().declarations().applications.clone();
         self.portal.applications.declare(Declarations { gate, applications });

@@ -116,7 +116,7 @@ test.describe("without scripts", () => {
     await visitor.signInByEmail();
     const app = await visitor.enrolTotp();
     portal.clock.advance(11 * 60);
-    await page.goto("/clients");
+    await page.goto("/api-keys");
     await page.locator("#name").fill("Shop");
     await stepUp.press("Create key");
     await expect(page.locator(".action-summary dd")).toHaveText(["Create API key", "Shop"]);
@@ -124,7 +124,7 @@ test.describe("without scripts", () => {
     await stepUp.type(app.ahead(11 * 60));
     await stepUp.expectHeading("Your key for Shop");
     await page.reload();
-    await page.goto("/clients");
+    await page.goto("/api-keys");
     await expect(page.locator(".item-title strong")).toHaveText(["Shop"]);
   });
 

@@ -23,7 +23,7 @@ test(
     await useSampleApplications(page);
 
     await SecurityKey.plugIn(page);
-    await page.goto("/security-keys");
+    await page.goto("/passkeys");
     await page.getByRole("button", { name: "Create a passkey" }).click();
     await page.getByRole("button", { name: "Try it now" }).click();
     await expect(page.getByRole("heading", { name: "Your passkey works" })).toBeVisible();
@@ -55,7 +55,7 @@ test("shared demo needs its link, and then works over plain http", async ({ brow
 
   await useSampleApplications(page);
 
-  await page.goto("/security-keys");
+  await page.goto("/passkeys");
   await expect(page.getByText("Browsers allow no passkeys at this address.")).toBeVisible();
   await expect(page.getByRole("button", { name: "Create a passkey" })).toBeHidden();
   await page.getByRole("button", { name: "Use the demo key" }).click();

@@ -60,7 +60,7 @@ test.describe("without scripts", () => {
     await apiKeys.reload();
     const matchingResponses = visitor.monitor.responses.filter(({ body }) => body.includes(pair.secret));
     expect(matchingResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual([
-      "POST /forms/clients/activate",
+      "POST /forms/api-keys/activate",
     ]);
 
     await apiKeys.startDisabling(key);

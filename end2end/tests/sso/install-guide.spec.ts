@@ -186,7 +186,7 @@ async function expectProtection(
   const plain = await stranger.get(`http://${WIKI}:${proxy.ports.http}/page`, { maxRedirects: 0 });
   expect(plain.headers().location).toMatch(/^https:\/\/wiki\.postern\.localhost(:\d+)?\/page$/);
 
-  // The gate now allows this host, while the proxy does not know it yet.
+  // Forward auth now allows this host, while the proxy does not know it yet.
   await addApplication(page, origin, notes);
   const misdirected = await page.request.get(url, { headers: { host: NOTES } });
   expect(await misdirected.text(), "the proxy itself refuses").not.toContain("urn:postern");

@@ -86,17 +86,17 @@ export const groupsScenarios: Record<string, ConsoleScenario> = {
   },
 
   async "groups: admin tokens"(admin, checkpoint) {
-    await admin.go("/api-tokens");
-    await checkpoint("console-api-tokens-empty");
-    await admin.follow("/api-tokens/new");
-    await admin.submit("api-tokens/create", { name: "Personnel system" });
+    await admin.go("/admin-tokens");
+    await checkpoint("console-admin-tokens-empty");
+    await admin.follow("/admin-tokens/new");
+    await admin.submit("admin-tokens/create", { name: "Personnel system" });
     await checkpoint("console-api-token-no-scope");
-    await admin.submit("api-tokens/create", { scope: ["accounts:read", "accounts:support"] });
+    await admin.submit("admin-tokens/create", { scope: ["accounts:read", "accounts:support"] });
     await expect(admin.secret).toBeVisible();
     await checkpoint("console-api-token-created");
-    await admin.go("/api-tokens");
-    await checkpoint("console-api-tokens");
-    await admin.follow("/api-tokens/revoke");
+    await admin.go("/admin-tokens");
+    await checkpoint("console-admin-tokens");
+    await admin.follow("/admin-tokens/revoke");
     await checkpoint("console-api-token-revoke");
   },
 };

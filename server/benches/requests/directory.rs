@@ -1,4 +1,4 @@
-//! What directory runs cost with many people in slapd, and what the first one costs the gate.
+//! What directory runs cost with many people in slapd, and what the first one costs forward auth.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -28,7 +28,7 @@ pub const MODE: &str = "directory";
 
 /// How much the first run may add to the server's peak memory.
 const MAX_ADDITIONAL_MB: f64 = 100.0;
-/// By what factor the first run may raise the p99 of the gate.
+/// By what factor the first run may raise the p99 of forward auth.
 const MAX_P99_RATIO: f64 = 2.0;
 /// How many times as long as `ldapsearch` a run without changes may take.
 const MAX_SEARCH_RATIO: f64 = 5.0;
@@ -75,7 +75,7 @@ async fn measure_store(store: &str, mut postern: Postern, directory: &LargeDirec
     );
     let targets = [
         ("the memory of the first run", additional_mb <= MAX_ADDITIONAL_MB),
-        ("the p99 of the gate", p99_ratio <= MAX_P99_RATIO),
+        ("the p99 of forward auth", p99_ratio <= MAX_P99_RATIO),
         ("the duration of a run without changes", search_ratio <= MAX_SEARCH_RATIO),
         ("no account is written without a change", written == 0),
     ];
@@ -85,7 +85,7 @@ async fn measure_store(store: &str, mut postern: Postern, directory: &LargeDirec
 /// The portal before it has a directory.
 struct Baseline {
     api: DirectoryApi,
-    auth_requests: Vec<RequestSequence>,
+    gate_requests: Vec<RequestSequence>,
     /// Of forward auth, in milliseconds.
     p99: f64,
     peak_mb: f64,
@@ -109,7 +109,7 @@ impl Baseline {
     }
 }
 
-/// The run that creates all accounts, while the gate is under full load. Latencies are in milliseconds.
+/// The run that creates all accounts, while forward auth is under full load. Latencies are in milliseconds.
 struct FirstRun {
     duration: Duration,
     p99: f64,
@@ -198,7 +198,7 @@ impl DirectoryApi {
     async fn new(postern: &Postern, mail: &SmtpServer) -> Self {
         let (mut browser, mut key) = console::appoint_administrator(postern, gate::ORIGIN, mail, 1).await;
         let fields = [("name", "Benchmark"), ("days", "30"), ("scope", "accounts:read"), ("scope", "accounts:manage")];
-        let interrupted = browser.post_form("/forms/admin/api-tokens/create", &fields).await;
+        let interrupted = browser.post_form("/forms/admin/admin-tokens/create", &fields).await;
         let page = verify_key(&mut browser, &mut key, interrupted).await;
         let token = page.texts("#secret").pop().expect("a token");
         Self { client: Browser::api_client(postern.process.address, gate::ORIGIN), token }

@@ -24,7 +24,7 @@ const HEADERS: [(&str, &str); 4] = [
     ("accept", "text/html"),
 ];
 
-/// Applies the settings that the gate needs, without protecting a host.
+/// Applies the settings that forward auth needs, without protecting a host.
 pub fn configure(postern: &mut Process) {
     postern.set("POSTERN_PUBLIC_ORIGIN", ORIGIN);
 }
@@ -62,7 +62,7 @@ async fn check(proxy: &mut Browser, uri: &str) -> TestResponse {
     proxy.send(HEADERS.into_iter().fold(request, |request, (name, value)| request.header(name, value))).await
 }
 
-/// Gets the gate's cookie for a signed-in browser, and returns the forward-auth request that carries it.
+/// Gets the gate cookie for a signed-in browser, and returns the forward-auth request that carries it.
 pub async fn forward_auth_request(postern: &Process, browser: &mut Browser) -> Request<Bytes> {
     let mut proxy = new_proxy(postern);
     let redirect = check(&mut proxy, PAGE).await.location().expect("a location");

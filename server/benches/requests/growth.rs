@@ -51,7 +51,7 @@ pub async fn measure_history(store: StoreKind) {
     }
 }
 
-/// Prints a row that compares the gate with one stored application and with [`STORED_APPLICATIONS`].
+/// Prints a row that compares forward auth with one stored application and with [`STORED_APPLICATIONS`].
 pub async fn measure_applications(store: StoreKind) {
     let (one, request_to_one) = start_with_applications(store, 1).await;
     let (many, request_to_many) = start_with_applications(store, STORED_APPLICATIONS).await;
@@ -87,7 +87,7 @@ async fn start_with_applications(store: StoreKind, count: usize) -> (Deployment,
         let output = command.output().expect("the binary is built");
         assert!(output.status.success(), "{output:?}");
     }
-    until("the gate knows the host", async || gate::check_without_cookie(postern).await.location().is_some()).await;
+    until("forward auth knows the host", async || gate::check_without_cookie(postern).await.location().is_some()).await;
     let request = gate::forward_auth_request(postern, &mut browser).await;
     (portal, request)
 }

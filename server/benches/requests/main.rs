@@ -84,7 +84,7 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
         }
     }
     for store in STORES {
-        let title = format!("{}, {store}, against the gate", USERINFO.name);
+        let title = format!("{}, {store}, against forward auth", USERINFO.name);
         if is_selected(&title) {
             let portal = Build::this().start(store, None).await;
             let gate = Build::this().start(store, Some(&GATE)).await;

@@ -306,7 +306,7 @@ pub fn account(account: &AccountView) -> String {
 
 fn locked_applications(account: &AccountView) -> Option<String> {
     let names = &account.locked_applications;
-    (!names.is_empty()).then(|| format!("{}. Run `postern accounts unblock ACCOUNT`.", list(names)))
+    (!names.is_empty()).then(|| format!("{}. Run `postern accounts unlock ACCOUNT`.", list(names)))
 }
 
 fn event(EventView { at, what, factor, network, application, reason }: &EventView) -> String {

@@ -32,8 +32,8 @@ mod host;
 mod language;
 pub mod network;
 pub mod proxy_report;
+pub mod redirects;
 mod replication;
 mod run_to_completion;
-pub mod trailing_slash;
 
 pub use edge::Edge;

@@ -1,4 +1,4 @@
-//! `/account/role-key`: adds a console passkey, with one that the account has already.
+//! `/account/console-passkey`: adds a console passkey, with one that the account has already.
 
 use postern_core::assurance;
 use postern_core::factor::passkey::{self, AuthenticationResponse};
@@ -80,7 +80,7 @@ async fn load_page(me: SignedIn) -> UiResult {
     Ok(Reply::page(title, &["countdown.js", "webauthn.js"], card.view(me.site.origin(), state.now)))
 }
 
-#[server(prefix = "/forms", endpoint = "account/role-key/verify", protocol = HtmlForm<PasskeyService>)]
+#[server(prefix = "/forms", endpoint = "account/console-passkey/verify", protocol = HtmlForm<PasskeyService>)]
 async fn verify_key(id: Text, answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
     let passkeys = VerifyKey::state();
@@ -94,7 +94,7 @@ async fn verify_key(id: Text, answer: SecretText) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/console-passkey/confirm", protocol = HtmlForm<PasskeyService>)]
-async fn confirm_console_passkey(id: Text, answer: SecretText) -> UiResult {
+async fn confirm_key(id: Text, answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
     let passkeys = ConfirmConsolePasskey::state();
 

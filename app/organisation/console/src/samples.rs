@@ -54,7 +54,7 @@ fn console_passkey_samples(samples: &mut Samples) {
         let approval_code = Some("1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
         let console_passkeys = vec!["The blue key".to_owned()];
         let card = ConsolePasskeyCard { step, key: key.clone(), approval_code, console_passkeys, refusal };
-        samples.add(format!("role-key-{name}"), Page::CONSOLE_PASSKEY, || {
+        samples.add(format!("console-passkey-{name}"), Page::CONSOLE_PASSKEY, || {
             card.view("http://localhost:3000".to_owned(), at())
         });
     }

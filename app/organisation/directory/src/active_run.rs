@@ -22,7 +22,7 @@ const LEASE_DURATION: Duration = Duration::from_secs(30);
 /// How often a run renews its lease, which also publishes its progress.
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Leaves the store and the processor to requests. Without it, a first run more than doubles the p99 of the gate.
+/// Leaves the store and the processor to requests. Without it, a first run more than doubles the p99 of forward auth.
 const PAUSE_BETWEEN_CHANGES: Duration = Duration::from_millis(2);
 
 /// A run that has the lease. If it is dropped before [`Self::end`], the history shows it as interrupted.

@@ -126,7 +126,7 @@ pub enum AdminRefusal {
         client: String,
         name: String,
     },
-    /// Browsers would not send the gate's cookie.
+    /// Browsers would not send the gate cookie.
     ForwardAuthNeedsHttps,
     /// The application is a public client, or behind a proxy.
     NoSecret,

@@ -69,7 +69,7 @@ use postern_web::ui::Site;
 
 translations!();
 
-/// Returns the pages under `/clients`, on which people manage their API keys.
+/// Returns the pages under `/api-keys`, on which people manage their API keys.
 pub fn pages(mfa_api: MfaApi) -> Router {
     pages::routes(&mfa_api.identity).with_state(mfa_api)
 }

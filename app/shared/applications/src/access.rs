@@ -212,7 +212,7 @@ pub enum AccessVerdict {
         reachable: u8,
     },
     /// The account has not proved its address, or the rule lists its email domain and no email code was verified for 90
-    /// days. The gate asks for one.
+    /// days. Forward auth asks for one.
     MailboxNotVerified,
     /// The application uses RADIUS, and the account has neither an authenticator app nor a hardware token.
     NoAuthenticator,
@@ -292,7 +292,7 @@ fn unreachable_upcoming_level(application: &Application, principal: &Principal) 
 }
 
 impl Catalog {
-    /// Evaluates the rules for a `GET` request through the gate.
+    /// Evaluates the rules for a `GET` request through forward auth.
     pub fn explain_url(&self, principal: &Principal, target: &Target, now: Timestamp) -> AccessVerdict {
         match self.requirements(target, &Method::get()) {
             Ok(Some(requirements)) => principal.explain_all(requirements, now),

@@ -239,7 +239,7 @@ impl Application {
         Some(self.with(&|name: &GroupName| Some(name.clone()), self.openid()?.clone()))
     }
 
-    /// Returns the rules for the gate, unless the application has another connection.
+    /// Returns the rules for forward auth, unless the application has another connection.
     pub fn rules(&self) -> Option<Rules> {
         Some(self.proxy()?.rules(&self.requirement))
     }

@@ -203,7 +203,7 @@ impl Catalog {
         })
     }
 
-    /// Returns the application behind the gate that has a host, given in lower case.
+    /// Returns the application behind forward auth that has a host, given in lower case.
     pub fn application_at(&self, host: &str) -> Option<&Application> {
         if let Some(stored) = self.stored_hosts.get(host) {
             return Some(&stored.application);
@@ -260,7 +260,7 @@ impl Catalog {
             || address.is_some_and(|it| self.rule_index.named_addresses.contains(it))
     }
 
-    /// Returns what a request through the gate must meet, the highest level first, or `None` if it is public.
+    /// Returns what a request through forward auth must meet, the highest level first, or `None` if it is public.
     ///
     /// # Errors
     /// Fails if no rule covers the request, its path is ambiguous, or it is for the portal.

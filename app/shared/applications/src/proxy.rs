@@ -98,7 +98,7 @@ impl<G> ProxyConnection<G> {
 }
 
 impl ProxyConnection {
-    /// Returns the rules for the gate. `otherwise` applies to the requests that no path rule matches.
+    /// Returns the rules for forward auth. `otherwise` applies to the requests that no path rule matches.
     pub(super) fn rules(&self, otherwise: &Requirement) -> Rules {
         let mut rules = Vec::<Rule>::new();
         for path_rule in &self.paths {

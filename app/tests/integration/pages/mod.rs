@@ -269,8 +269,8 @@ const REPEATABLE_FORMS: [&str; 29] = [
     "/forms/admin/audit/verify",
     "/forms/admin/hide-checklist",
     "/forms/admin/invitations/preview",
-    "/forms/clients/another",
-    "/forms/clients/options",
+    "/forms/api-keys/another",
+    "/forms/api-keys/options",
     "/forms/email-code/another",
     "/forms/hotp/begin",
     "/forms/hotp/start-over",
@@ -329,7 +329,7 @@ fn new_secrets_appear_once_on_their_pages() {
         }
     }
 
-    assert_eq!(count(page("clients-secret"), "q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw="), 1);
+    assert_eq!(count(page("api-keys-secret"), "q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw="), 1);
     assert_eq!(count(page("app-password-created"), "postern_"), 1);
     assert_eq!(count(page("console-api-token-created"), "postern_"), 1);
 }
@@ -403,7 +403,7 @@ fn accounts_are_offered_a_passkey_before_other_factors() {
         let html = page(name);
         let position = |text| html.find(text).expect(text);
         assert!(position("data-ceremony=\"create\"") < position("Use an authenticator app"), "{name}");
-        assert!(!html.contains("/security-keys\"") && !html.contains("/totp\""), "{name} links to the walkthrough");
+        assert!(!html.contains("/passkeys\"") && !html.contains("/totp\""), "{name} links to the walkthrough");
     }
 }
 
@@ -419,7 +419,7 @@ fn strip_tags(html: &str) -> String {
 #[test]
 fn printable_pages_show_origin_and_creation_date() {
     let is_printable =
-        |name: &str| ["recovery-codes", "vault", "clients-secret"].iter().any(|kind| name.starts_with(kind));
+        |name: &str| ["recovery-codes", "vault", "api-keys-secret"].iter().any(|kind| name.starts_with(kind));
     let printable: Vec<_> = all_pages().into_iter().filter(|(name, _)| is_printable(name)).collect();
     assert_eq!(printable.len(), 6);
     for (name, html) in printable {

@@ -249,7 +249,7 @@ async fn email_to_the_new_owner_of_an_api_key_shows_only_the_start_of_the_key() 
     let email = app.take_emails().await.pop().expect("an email");
     let text = email.text.expose();
     assert_eq!(email.to, address(BOB));
-    assert!(text.contains(&shop.key[..8]) && text.contains("/clients") && !text.contains(&shop.key), "{text}");
+    assert!(text.contains(&shop.key[..8]) && text.contains("/api-keys") && !text.contains(&shop.key), "{text}");
 }
 
 #[tokio::test]

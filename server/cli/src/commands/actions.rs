@@ -1,4 +1,4 @@
-//! The actions on an account as commands, such as `postern accounts unblock`.
+//! The actions on an account as commands, such as `postern accounts unlock`.
 
 use std::str::FromStr;
 
@@ -27,19 +27,25 @@ pub struct ActionCommand {
     pub is_confirmed: bool,
 }
 
+/// Returns the name of an action's command. The admin API still calls unlocking `unblock`, which remains an alias.
+pub fn command_name(action: AccountAction) -> &'static str {
+    if action == AccountAction::Unlock { "unlock" } else { action.name() }
+}
+
 /// Returns the command for an action, or `None` if `accounts` has none of this name.
 fn define(action: AccountAction) -> Option<Command> {
     let base = match irreversible_effect(action) {
-        Some(_) => Confirmed::<Account>::augment_args(Command::new(action.name())),
-        None => Account::augment_args(Command::new(action.name())),
+        Some(_) => Confirmed::<Account>::augment_args(Command::new(command_name(action))),
+        None => Account::augment_args(Command::new(command_name(action))),
     };
     let command = |about: &'static str, lines: &[&str]| base.about(about).after_help(examples(lines));
 
     Some(match action {
         AccountAction::Unlock => command(
-            "Clears failed attempts, and unlocks methods and RADIUS applications",
-            &["accounts unblock ada@example.org"],
-        ),
+            "Clears failed attempts, and unlocks methods and applications",
+            &["accounts unlock ada@example.org"],
+        )
+        .alias(action.name()),
         AccountAction::EndSessions => command(
             "Signs an account out everywhere, and revokes its admin tokens",
             &["accounts end-sessions ada@example.org"],

@@ -25,7 +25,7 @@ pub fn diagnosis(diagnosis: &Diagnosis) -> String {
 fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerdict, account: &str) -> String {
     let finding = format!("{name}: {}", access.describe());
     if *access == AccessVerdict::Locked {
-        format!("{finding} Run `{} {account}`.", launch::command("accounts unblock"))
+        format!("{finding} Run `{} {account}`.", launch::command("accounts unlock"))
     } else {
         finding
     }

@@ -234,7 +234,6 @@ mod tests {
     #[test]
     fn action_reaches_the_portal_with_its_account_and_value() {
         for (name, value) in [
-            ("unblock", None),
             ("open-enrolment", None),
             ("delete", None),
             ("remove-factor", Some("p9Qmdm3yT0mXcJ9mUuVZ1g")),
@@ -247,6 +246,16 @@ mod tests {
             let operation = json!({ "action": name, "value": value, "fingerprint": null });
             assert_eq!(json!(request)["args"]["args"], json!({ "account": ADA, "operation": operation }));
             assert_eq!(request.name(), format!("accounts {name}"));
+        }
+    }
+
+    #[test]
+    fn unlock_keeps_the_name_of_its_action_as_an_alias() {
+        for name in ["unlock", "unblock"] {
+            let (request, _) = parse(&format!("accounts {name} {ADA}")).expect(name);
+
+            assert_eq!(json!(request)["args"]["args"]["operation"]["action"], "unblock");
+            assert_eq!(request.name(), "accounts unlock");
         }
     }
 
@@ -264,9 +273,9 @@ mod tests {
             assert!(!is_confirmed(line, None) && is_confirmed(&format!("{line} --yes"), None), "{line}");
         }
 
-        let unblock = "accounts unblock a@b.example";
+        let unlock = "accounts unlock a@b.example";
         let end_sessions = "accounts end-sessions a@b.example";
-        for line in ["accounts list", "api-keys list", unblock, end_sessions, &format!("api-keys suspend {KEY}")] {
+        for line in ["accounts list", "api-keys list", unlock, end_sessions, &format!("api-keys suspend {KEY}")] {
             assert!(is_confirmed(line, None) && parse(&format!("{line} --yes")).is_err(), "{line}");
         }
     }

@@ -253,7 +253,7 @@ impl Request {
     pub(super) fn name(&self) -> String {
         let request = match self {
             Self::Accounts(AccountsCommand::Action(command)) => {
-                return format!("accounts {}", command.operation.action.name());
+                return format!("accounts {}", actions::command_name(command.operation.action));
             }
             Self::Import { .. } => return "api-keys import".to_owned(),
             Self::Export { .. } => return "api-keys export".to_owned(),

@@ -109,7 +109,7 @@ pub(super) fn configure(
     ask_for_application_proxies(draft)
 }
 
-/// Asks which proxies the gate answers. There may be none, because OpenID Connect needs no proxy.
+/// Asks which proxies forward auth answers. There may be none, because OpenID Connect needs no proxy.
 fn ask_for_application_proxies(draft: &mut Draft) -> Result<()> {
     if !HAS_ORGANISATION || draft.has("trusted_proxies") || !prompt::is_interactive() {
         return Ok(());

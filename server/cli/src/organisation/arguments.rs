@@ -110,7 +110,7 @@ pub enum GateCommand {
     Check {
         #[command(flatten)]
         account: Account,
-        /// The URL of a page behind the gate
+        /// The URL of a page behind forward auth
         url: String,
     },
 }

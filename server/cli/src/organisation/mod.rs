@@ -50,7 +50,7 @@ pub enum Command {
     /// Manages applications and who may open them
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
     Apps(CommandArgs<AppsCommand>),
-    /// Explains the decisions of the gate
+    /// Explains the decisions of forward auth
     #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
     Gate(CommandArgs<GateCommand>),
 }

@@ -19,8 +19,7 @@ use crate::parse;
 
 settings! {
     struct GateSection {
-        /// TOML file with access rules for forward auth, besides the stored applications. Forward auth denies all other
-        /// hosts.
+        /// TOML file with access rules for forward auth, besides the stored applications. Forward auth denies all other hosts.
         file: Option<TomlFile> = optional("gate.rules_file", |path| TomlFile::read(&parse::file(path)?)),
         /// Domains whose hosts share one gate cookie below level 3. Each of them can then open the others as its visitors.
         cookie_domains: Vec<String> = list("gate.cookie_domains", parse::host_name),
@@ -47,13 +46,13 @@ pub(super) fn section() -> Field<GateSettings> {
     })
 }
 
-/// Checks that browsers will accept the gate's cookies.
+/// Checks that browsers will accept the gate cookies.
 fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettings, reader: &mut Reader) {
     let needs_cookie = rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)));
     if needs_cookie && public_origin(reader).is_some_and(|origin| !origin.is_https()) {
         reader.error(
             "public_origin",
-            "must be https for the gate's cookie; for development, see `postern dev-cert --help`",
+            "must be https for the gate cookie; for development, see `postern dev-cert --help`",
         );
     }
     for domain in cookie_domains.iter().filter(|domain| !domain.contains('.')) {

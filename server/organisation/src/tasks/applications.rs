@@ -31,7 +31,7 @@ pub async fn report_start(registry: &Registry, settings: &Settings) {
     log_mistakes(registry, settings);
 }
 
-/// Logs the warnings about the gate and the applications.
+/// Logs the warnings about forward auth and the applications.
 pub fn log_mistakes(registry: &Registry, settings: &Settings) {
     let catalog = registry.last_known();
     if let Some(warning) = catalog.gate().sharing_warning() {

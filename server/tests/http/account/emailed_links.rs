@@ -32,7 +32,7 @@ async fn public_pages_and_not_me_link_work_in_any_session_state() {
         let app = TestApp::open(Backend::Embedded).await;
         let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
         let link = emailed_link(&app, ADA, "Welcome").await;
-        let forms = ["/email-code", "/sign-in", "/step-up", "/account/address", "/clients", "/clients/disable"];
+        let forms = ["/email-code", "/sign-in", "/step-up", "/account/address", "/api-keys", "/api-keys/disable"];
 
         for path in ["/", "/vault", "/recover", &link].into_iter().chain(forms) {
             let page = browser.clone().open(path).await;

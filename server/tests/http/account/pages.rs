@@ -68,7 +68,7 @@ on_each_store! {
         assert_page(browser, "/account/app-password", "Create an app password").await;
         assert_page(browser, "/step-up", "Confirm it’s you").await;
         assert_page(browser, "/not-me", "This link no longer works").await;
-        for path in ["/", "/email-code", "/totp", "/hotp", "/security-keys"] {
+        for path in ["/", "/email-code", "/totp", "/hotp", "/passkeys"] {
             assert_page(browser, path, "").await;
         }
 

@@ -85,7 +85,7 @@ async fn account_without_required_factor_is_sent_to_add_one() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_REQUIRE_SECOND_FACTOR", "true")]).await;
     let mut browser = app.browser();
     pass_email_step(&app, &mut browser, ADA).await;
-    for path in [SECURITY, LOST, "/account", "/account/activity", "/account/profile", "/account/connect", "/clients"] {
+    for path in [SECURITY, LOST, "/account", "/account/activity", "/account/profile", "/account/connect", "/api-keys"] {
         assert_eq!(browser.get(path).await.location().as_deref(), Some("/account/add"), "{path}");
     }
 }

@@ -103,7 +103,7 @@ pub async fn create_token(browser: &mut Browser, role: Role) -> String {
     fields.extend(role.permissions().iter().copied().map(Permission::scope).map(|scope| ("scope", scope)));
 
     browser.console_passkey = Some(admin_key());
-    browser.post_form("/forms/admin/api-tokens/create", &fields).await.texts("#secret").pop().expect("a token")
+    browser.post_form("/forms/admin/admin-tokens/create", &fields).await.texts("#secret").pop().expect("a token")
 }
 
 /// Submits a form, and returns whether it got past authorisation.
@@ -409,8 +409,8 @@ async fn approval_code_is_shown_only_to_a_session_that_used_the_key() {
 
     assert_eq!(shown(grace.browser.open("/account/security").await), [true, false]);
     assert_eq!(shown(phisher.open("/account/security").await), [false, true]);
-    assert_eq!(shown(grace.browser.open("/security-keys").await), [true, false]);
-    assert_eq!(shown(phisher.open("/security-keys").await), [false, true]);
+    assert_eq!(shown(grace.browser.open("/passkeys").await), [true, false]);
+    assert_eq!(shown(phisher.open("/passkeys").await), [false, true]);
     assert_eq!(shown(ada.open("/admin/people/person?id=grace.hopper").await), [false, false]);
     assert_eq!(shown(call(&app, &token, &Method::GET, "/accounts/grace.hopper", &Value::Null).await), [false, false]);
     app.services().organisation.management.roles().grant_role(&GRACE, Auditor, None).await.expect("a role");

@@ -270,8 +270,8 @@ mod slow {
         browser.submit(&page, "/forms/email-code/check", &[("code", &code)]).await.page(200, "Email address confirmed");
         enrol(&mut browser, "/totp").await.page(200, "Your authenticator app works");
         enrol(&mut browser, "/hotp").await;
-        let page = browser.open("/security-keys").await;
-        browser.submit(&page, "/forms/security-keys/demo-key", &[]).await;
+        let page = browser.open("/passkeys").await;
+        browser.submit(&page, "/forms/passkeys/demo-key", &[]).await;
         browser.post_form("/forms/try/attacks", &[]).await;
         browser.open("/try/results").await.page(200, "3 of 8 attacks worked");
 
@@ -304,7 +304,7 @@ mod slow {
         let mut browser = app.browser();
         enter(&mut browser, EMPLOYEE).await;
 
-        for step in ["/email-code", "/totp", "/hotp", "/security-keys"] {
+        for step in ["/email-code", "/totp", "/hotp", "/passkeys"] {
             assert_eq!(browser.open(step).await.attributes("main form", "action"), [LEAVE], "{step}");
         }
         let front = browser.open("/").await;
@@ -323,8 +323,7 @@ mod slow {
         let app = TestApp::demo(Backend::Embedded).await;
         let mut browser = app.browser();
         let mut tabs = Vec::new();
-        for (step, form) in
-            [("/email-code", "send"), ("/totp", "begin"), ("/hotp", "begin"), ("/security-keys", "register")]
+        for (step, form) in [("/email-code", "send"), ("/totp", "begin"), ("/hotp", "begin"), ("/passkeys", "register")]
         {
             tabs.push((browser.open(step).await, format!("/forms{step}/{form}")));
         }

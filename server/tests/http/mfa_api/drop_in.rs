@@ -36,7 +36,7 @@ async fn hostnames_configured_as_internal_serve_the_mfa_api_but_no_pages() {
         assert_eq!(status("GET", "/api/v1/vault/totps", host).await, "400", "{host}");
     }
 
-    for path in ["/", "/api/v1/session", "/api/v1/mfa-other", "/clients"] {
+    for path in ["/", "/api/v1/session", "/api/v1/mfa-other", "/api-keys"] {
         assert_eq!(status("POST", path, "mfa-api").await, "421", "{path}");
     }
     assert_eq!(status("POST", "/api/v1/mfa/totp", "other").await, "421");

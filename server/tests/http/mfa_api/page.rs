@@ -1,4 +1,4 @@
-//! `/clients` without JavaScript: visitors and accounts create, request, activate, list and disable API keys.
+//! `/api-keys` without JavaScript: visitors and accounts create, request, activate, list and disable API keys.
 
 use reqwest::Method;
 use testkit::account::{ADA, GRACE, Owner, codes_sent_to, emailed_link, pass_totp_step, signed_in, wait_for_code};
@@ -11,19 +11,19 @@ use crate::account::pages::assert_page;
 use crate::web::headers::assert_headers;
 
 pub mod forms {
-    pub const SEND: &str = "/forms/clients/send";
-    pub const CHECK: &str = "/forms/clients/check";
-    pub const SWITCH_EMAIL: &str = "/forms/clients/another";
-    pub const REQUEST_KEY: &str = "/forms/clients/ask";
-    pub const CREATE: &str = "/forms/clients/create";
-    pub const ACTIVATE: &str = "/forms/clients/activate";
-    pub const SAVED: &str = "/forms/clients/saved";
-    pub const KEEP: &str = "/forms/clients/keep";
-    pub const ROTATE: &str = "/forms/clients/rotate";
-    pub const DISABLE: &str = "/forms/clients/disable";
-    pub const DISABLE_SEND: &str = "/forms/clients/disable/send";
-    pub const DISABLE_CHECK: &str = "/forms/clients/disable/check";
-    pub const BY_SECRET: &str = "/forms/clients/disable-by-secret";
+    pub const SEND: &str = "/forms/api-keys/send";
+    pub const CHECK: &str = "/forms/api-keys/check";
+    pub const SWITCH_EMAIL: &str = "/forms/api-keys/another";
+    pub const REQUEST_KEY: &str = "/forms/api-keys/ask";
+    pub const CREATE: &str = "/forms/api-keys/create";
+    pub const ACTIVATE: &str = "/forms/api-keys/activate";
+    pub const SAVED: &str = "/forms/api-keys/saved";
+    pub const KEEP: &str = "/forms/api-keys/keep";
+    pub const ROTATE: &str = "/forms/api-keys/rotate";
+    pub const DISABLE: &str = "/forms/api-keys/disable";
+    pub const DISABLE_SEND: &str = "/forms/api-keys/disable/send";
+    pub const DISABLE_CHECK: &str = "/forms/api-keys/disable/check";
+    pub const BY_SECRET: &str = "/forms/api-keys/disable-by-secret";
 }
 
 /// One second past the step-up window.
@@ -36,17 +36,17 @@ fn keys_sent_to(app: &TestApp, address: &str) -> Vec<String> {
     received.filter_map(|email| email.text.lines().find(is_key).map(str::to_owned)).collect()
 }
 
-/// Verifies an email address on `/clients`.
+/// Verifies an email address on `/api-keys`.
 async fn verify_email(app: &TestApp, browser: &mut Browser, address: &str) -> TestResponse {
     let before = codes_sent_to(app, address).len();
-    let page = browser.open("/clients").await;
+    let page = browser.open("/api-keys").await;
     browser.submit(&page, forms::SEND, &[("address", address)]).await;
     let code = wait_for_code(app, address, before).await;
-    let page = browser.open("/clients").await;
+    let page = browser.open("/api-keys").await;
     browser.submit(&page, forms::CHECK, &[("code", &code)]).await
 }
 
-/// Returns a visitor who has verified `address` on `/clients`.
+/// Returns a visitor who has verified `address` on `/api-keys`.
 pub async fn verified_visitor(app: &TestApp, address: &str) -> Browser {
     let mut browser = visitor(app).await;
     verify_email(app, &mut browser, address).await.page(200, "MFA API keys");
@@ -57,7 +57,7 @@ pub async fn verified_visitor(app: &TestApp, address: &str) -> Browser {
 pub async fn request_key(app: &TestApp, browser: &mut Browser, address: &str) -> String {
     let before = keys_sent_to(app, address).len();
     app.advance(31);
-    let page = browser.open("/clients").await;
+    let page = browser.open("/api-keys").await;
     let page = browser.submit(&page, forms::REQUEST_KEY, &[]).await;
     assert!(page.flash_message().expect("a message").contains("We sent you a key."), "{}", page.text());
     loop {
@@ -72,7 +72,7 @@ pub async fn request_key(app: &TestApp, browser: &mut Browser, address: &str) ->
 /// Requests and activates an API key. Returns the key and its secret.
 pub async fn activate_new_key(app: &TestApp, browser: &mut Browser, address: &str) -> (String, String) {
     let key = request_key(app, browser, address).await;
-    let page = browser.open("/clients").await;
+    let page = browser.open("/api-keys").await;
     let result_page = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
     result_page.page(200, "Your new API key");
     (key, result_page.texts("#api-secret").concat())
@@ -80,7 +80,7 @@ pub async fn activate_new_key(app: &TestApp, browser: &mut Browser, address: &st
 
 /// Creates an API key for the account that is signed in. Returns the key and its secret.
 async fn create_key(browser: &mut Browser) -> (String, String) {
-    let page = browser.open("/clients").await;
+    let page = browser.open("/api-keys").await;
     let page = browser.post(&page, forms::CREATE, &[("name", "Shop")]).await;
     page.page(200, "Your key for Shop");
     (page.texts("#api-key").concat(), page.texts("#api-secret").concat())
@@ -93,10 +93,10 @@ pub async fn call(app: &TestApp, key: &str, secret: &str) -> TestResponse {
     client.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await
 }
 
-/// Returns the "Disable" link for the first API key on `/clients`.
+/// Returns the "Disable" link for the first API key on `/api-keys`.
 async fn disable_link(browser: &mut Browser) -> String {
-    let page = browser.open("/clients").await;
-    page.attribute("a[href^='/clients/disable?client=']", "href").expect("a key that can be disabled")
+    let page = browser.open("/api-keys").await;
+    page.attribute("a[href^='/api-keys/disable?id=']", "href").expect("a key that can be disabled")
 }
 
 /// Asserts that neither headers nor body contain the secret, plain or URL-encoded.
@@ -115,7 +115,7 @@ on_each_store! {
     async fn page_offers_no_new_api_keys_if_they_must_be_requested_through_an_api_gateway(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_MFA_API_GATEWAY_KEY", "hunter2hunter2hunter2"), ("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
         let mut browser = verified_visitor(&app, ADA).await;
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         assert!(page.text().contains("Ask it@example.org for a key.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let received = app.mail.received().len();
         browser.post_form(forms::REQUEST_KEY, &[]).await;
@@ -136,7 +136,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(STALE_SECS);
-        let page = owner.browser.open("/clients").await;
+        let page = owner.browser.open("/api-keys").await;
         let page = owner.browser.submit(&page, forms::CREATE, &[("name", " ")]).await;
         assert_eq!(page.attribute("#name", "aria-invalid").as_deref(), Some("true"));
 
@@ -148,7 +148,7 @@ on_each_store! {
         page.page(200, "Your key for Shop");
 
         app.advance(STALE_SECS);
-        let page = owner.browser.open("/clients").await;
+        let page = owner.browser.open("/api-keys").await;
         assert_eq!(page.texts(".item-title strong"), ["Shop"]);
         owner.browser.submit(&page, forms::ACTIVATE, &[]).await.page(200, "Confirm it’s you");
     }
@@ -157,15 +157,15 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/").await;
-        assert_eq!(page.attribute("footer a[href^='/clients']", "href").as_deref(), Some("/clients"));
-        let page = assert_page(&mut browser, "/clients", "MFA API keys").await;
+        assert_eq!(page.attribute("footer a[href^='/api-keys']", "href").as_deref(), Some("/api-keys"));
+        let page = assert_page(&mut browser, "/api-keys", "MFA API keys").await;
         assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let page = verify_email(&app, &mut browser, ADA).await;
         assert!(page.flash_message().expect("a message").contains("Email address confirmed."), "{}", page.text());
         assert!(page.text().contains("You have no active keys.") && page.text().contains(ADA), "{}", page.text());
 
         let key = request_key(&app, &mut browser, ADA).await;
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         assert!(!page.body.contains(&key), "an unactivated key appears only in the email");
         let input = format!(" {} ", key.to_uppercase());
         let response = browser.post(&page, forms::ACTIVATE, &[("key", &input)]).await;
@@ -179,10 +179,10 @@ on_each_store! {
         assert!(!contains_text(&app.dump_store(), &secret));
 
         call(&app, &key, &secret).await.expect(200);
-        for path in ["/clients", "/", "/clients", "/clients/rotate"] {
+        for path in ["/api-keys", "/", "/api-keys", "/api-keys/rotate"] {
             assert_no_secret(&browser.open(path).await, &secret);
         }
-        let page = assert_page(&mut browser, "/clients", "MFA API keys").await;
+        let page = assert_page(&mut browser, "/api-keys", "MFA API keys").await;
         let row = page.texts(".items > li").concat();
         for part in [&format!("{}\u{2026}", &key[..8]), &key, "Used just now", "0 users"] {
             assert!(row.contains(part), "{part}: {row}");
@@ -195,9 +195,9 @@ on_each_store! {
         let page = assert_page(&mut browser, &disable_path, "Disable key").await;
         assert!(page.text().contains("all its users lose their second factors. You can’t undo this."), "{}", page.text());
         let page = browser.submit(&page, forms::DISABLE, &[]).await;
-        assert_eq!((page.path.as_str(), page.texts(".pill")), ("/clients", vec!["Disabled".to_owned()]));
+        assert_eq!((page.path.as_str(), page.texts(".pill")), ("/api-keys", vec!["Disabled".to_owned()]));
         assert!(page.flash_message().expect("a message").contains("The key was disabled."));
-        assert!(page.attribute("a[href^='/clients/disable?client=']", "href").is_none());
+        assert!(page.attribute("a[href^='/api-keys/disable?id=']", "href").is_none());
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
 
@@ -236,25 +236,25 @@ on_each_store! {
         let id = disable_path.split_once('=').expect("an id").1.to_owned();
         let mut grace = verified_visitor(&app, GRACE).await;
 
-        assert!(!grace.open("/clients").await.body.contains(&key[..8]));
-        assert_eq!(grace.get(&disable_path).await.location().as_deref(), Some("/clients"));
+        assert!(!grace.open("/api-keys").await.body.contains(&key[..8]));
+        assert_eq!(grace.get(&disable_path).await.location().as_deref(), Some("/api-keys"));
 
         for id in [id.as_str(), "", "AAAAAAAAAAAAAAAAAAAAAA", "../x"] {
             for form in [forms::DISABLE, forms::DISABLE_SEND] {
-                let page = grace.post_form(form, &[("client", id)]).await;
+                let page = grace.post_form(form, &[("id", id)]).await;
                 let page = grace.follow(page).await;
-                assert_eq!(page.path, "/clients", "{form} {id}");
+                assert_eq!(page.path, "/api-keys", "{form} {id}");
                 assert_no_secret(&page, &key);
             }
         }
 
-        let page = grace.post_form(forms::DISABLE, &[("client", &id)]).await;
+        let page = grace.post_form(forms::DISABLE, &[("id", &id)]).await;
         let page = grace.follow(page).await;
         assert!(page.flash_message().expect("a message").contains("This key no longer exists."), "{}", page.text());
 
         // An API key emailed to someone else cannot be activated.
         let fresh = request_key(&app, &mut ada, ADA).await;
-        let page = grace.open("/clients").await;
+        let page = grace.open("/api-keys").await;
         let page = grace.submit(&page, forms::ACTIVATE, &[("key", &fresh)]).await;
         assert!(page.flash_message().expect("a message").contains("This key isn’t valid for your email address."), "{}", page.text());
         call(&app, &key, &secret).await.expect(200);
@@ -269,7 +269,7 @@ on_each_store! {
         owner.browser.submit(&page, testkit::account::forms::DELETE, &[("address", ADA)]).await.page(200, "Sign in");
 
         app.advance(STALE_SECS);
-        let page = verified_in_walkthrough(&app).await.open("/clients").await;
+        let page = verified_in_walkthrough(&app).await.open("/api-keys").await;
         page.page(200, "Sign in to manage these keys");
         assert!(!page.body.contains(&key[..8]));
     }
@@ -282,12 +282,12 @@ on_each_store! {
 
         app.advance(STALE_SECS);
         let mut outsider = verified_in_walkthrough(&app).await;
-        let page = outsider.open("/clients").await;
+        let page = outsider.open("/api-keys").await;
         page.page(200, "Sign in to manage these keys");
         assert!(!page.body.contains(&key[..8]) && !page.has_form(forms::REQUEST_KEY));
         for (form, fields) in [(forms::REQUEST_KEY, vec![]), (forms::ACTIVATE, vec![("key", key.as_str())])] {
             let response = outsider.post_form(form, &fields).await;
-            assert_eq!(response.location().as_deref(), Some("/clients"), "{form}");
+            assert_eq!(response.location().as_deref(), Some("/api-keys"), "{form}");
         }
         assert_eq!(outsider.post_form(forms::CREATE, &[("name", "Shop")]).await.status, 303);
         assert!(keys_sent_to(&app, ADA).is_empty());
@@ -300,7 +300,7 @@ on_each_store! {
         let page = outsider.submit(&page, testkit::account::forms::CHECK, &[("code", &code)]).await;
         let code = owner.next_code(&app);
         let page = pass_totp_step(&mut outsider, &page, &code).await;
-        assert_eq!((page.status, page.path.as_str()), (200, "/clients"), "returns after sign-in");
+        assert_eq!((page.status, page.path.as_str()), (200, "/api-keys"), "returns after sign-in");
         assert!(page.text().contains(&key[..8]), "{}", page.text());
 
         app.advance(STALE_SECS);
@@ -331,7 +331,7 @@ on_each_store! {
         app.advance(60);
         let mut browser = owner.sign_in_again(&app, ADA).await;
         app.advance(STALE_SECS);
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         assert_eq!(page.texts(".pill"), ["Suspended"]);
         assert!(page.text().contains("Keep it only if you created it yourself."), "{}", page.text());
         let page = browser.submit(&page, forms::KEEP, &[]).await;
@@ -354,13 +354,13 @@ on_each_store! {
         keys.suspend(&keys.handle(&old_key.parse().expect("a key"))).await.expect("it is suspended");
         app.advance(STALE_SECS);
 
-        let page = owner.browser.open("/clients/rotate").await;
+        let page = owner.browser.open("/api-keys/rotate").await;
         let page = owner.browser.submit(&page, forms::ROTATE, &fields).await;
         page.page(200, "Confirm it’s you");
         let code = owner.next_code(&app);
         let page = owner.browser.submit(&page, STEP_UP, &[("code", &code)]).await;
         assert!(page.text().contains("Enter both secrets again."), "{}", page.text());
-        owner.browser.post(&page, forms::ROTATE, &fields).await.page(200, "Your key was replaced");
+        owner.browser.post(&page, forms::ROTATE, &fields).await.page(200, "Your key was rotated");
     }
 
     async fn api_keys_are_listed_per_verified_email_address(backend: Backend) {
@@ -368,7 +368,7 @@ on_each_store! {
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, _) = activate_new_key(&app, &mut browser, ADA).await;
 
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         let page = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
         let page = browser.submit(&page, forms::SEND, &[("address", GRACE)]).await;
         page.page(200, "Check your email");
@@ -383,7 +383,7 @@ on_each_store! {
         let mut browser = verified_visitor(&app, ADA).await;
         request_key(&app, &mut browser, ADA).await;
 
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         let page = browser.submit(&page, forms::REQUEST_KEY, &[]).await;
 
         let note = page.flash_message().expect("a message");
@@ -396,9 +396,9 @@ on_each_store! {
         let mut browser = app.browser();
 
         testkit::account::pass_email_step(&app, &mut browser, ADA).await.page(200, "Add a passkey");
-        assert_eq!(browser.get("/clients").await.location().as_deref(), Some("/account/add"));
+        assert_eq!(browser.get("/api-keys").await.location().as_deref(), Some("/account/add"));
 
-        for (form, fields) in [(forms::REQUEST_KEY, vec![]), (forms::CREATE, vec![("name", "Shop")]), (forms::ACTIVATE, vec![("key", "ab")]), (forms::DISABLE, vec![("client", "x")])] {
+        for (form, fields) in [(forms::REQUEST_KEY, vec![]), (forms::CREATE, vec![("name", "Shop")]), (forms::ACTIVATE, vec![("key", "ab")]), (forms::DISABLE, vec![("id", "x")])] {
             let response = browser.post_form(form, &fields).await;
             assert_eq!(response.status, 303, "{form}");
             browser.follow(response).await.page(200, "Add a passkey");

@@ -25,7 +25,7 @@ fn rotation_fields<'a>(old: &'a Credentials, new: &'a Credentials) -> [(&'static
 }
 
 async fn rotate(browser: &mut Browser, old: &Credentials, new: &Credentials) -> TestResponse {
-    let page = browser.open("/clients/rotate").await;
+    let page = browser.open("/api-keys/rotate").await;
     browser.post(&page, forms::ROTATE, &rotation_fields(old, new)).await
 }
 
@@ -47,16 +47,16 @@ on_each_store! {
         let validate = format!("/totp/{}/validate", user["uuid"].as_str().expect("an id"));
         api_post(&app, &old, &validate, json!({ "code": phone.code_at(app.unix_time()) })).await.expect(200);
 
-        let link = browser.open("/clients").await.attribute("a[href^='/clients/rotate?']", "href").expect("a link");
+        let link = browser.open("/api-keys").await.attribute("a[href^='/api-keys/rotate?']", "href").expect("a link");
         assert_eq!(browser.open(&link).await.attribute("#old_key", "value").as_ref(), Some(&old.0));
 
         let mut stranger = visitor(&app).await;
         assert_no_secret(&stranger.open(&link).await, &old.0);
-        let page = assert_page(&mut stranger, "/clients", "MFA API keys").await;
-        assert!(page.attributes("a", "href").iter().any(|href| href == "/clients/rotate"), "no address is needed");
-        assert_page(&mut stranger, "/clients/rotate", "Replace an API key").await;
+        let page = assert_page(&mut stranger, "/api-keys", "MFA API keys").await;
+        assert!(page.attributes("a", "href").iter().any(|href| href == "/api-keys/rotate"), "no address is needed");
+        assert_page(&mut stranger, "/api-keys/rotate", "Rotate an API key").await;
         let response = rotate(&mut stranger, &old, &new).await;
-        response.page(200, "Your key was replaced");
+        response.page(200, "Your key was rotated");
         assert!(response.text().contains("1 user moved, none left") && response.text().contains("0 users moved, none left"), "{}", response.text());
         for (_, secret) in [&old, &new] {
             assert_no_secret(&response, secret);
@@ -66,16 +66,16 @@ on_each_store! {
         let code = phone.code_at(app.unix_time());
         api_post(&app, &old, &validate, json!({ "code": code })).await.problem(401, "no-client");
         api_post(&app, &new, &validate, json!({ "code": code })).await.expect(200);
-        let badges = browser.open("/clients").await.texts(".pill");
-        assert_eq!(badges, ["Replaced"]);
-        rotate(&mut stranger, &old, &new).await.page(200, "Your key was replaced");
+        let badges = browser.open("/api-keys").await.texts(".pill");
+        assert_eq!(badges, ["Rotated"]);
+        rotate(&mut stranger, &old, &new).await.page(200, "Your key was rotated");
     }
 
     async fn api_secret_can_be_regenerated_until_the_owner_confirms_saving_it(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, first) = activate_new_key(&app, &mut browser, ADA).await;
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         assert_eq!(page.texts(".pill"), ["Secret not saved"]);
         let result_page = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
         result_page.page(200, "Your new API key");
@@ -95,7 +95,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, first) = activate_new_key(&app, &mut browser, ADA).await;
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         let result_page = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
         call(&app, &key, &first).await.expect(200);
 
@@ -118,11 +118,11 @@ on_each_store! {
         for (from, to, message) in [
             (&mismatched, &new, "One of the keys or secrets is wrong."),
             (&old, &mismatched, "One of the keys or secrets is wrong."),
-            (&old, &old, "You can’t replace this key with the other one."),
+            (&old, &old, "You can’t rotate this key to the other one."),
             (&old, &empty, "Fill in all fields."),
         ] {
             let response = rotate(&mut browser, from, to).await;
-            assert_eq!((response.status, response.location().as_deref()), (303, Some("/clients/rotate")), "{message}");
+            assert_eq!((response.status, response.location().as_deref()), (303, Some("/api-keys/rotate")), "{message}");
             assert_no_secret(&response, &from.1);
             for secret in [&old.1, &new.1] {
                 assert!(!contains_text(&app.dump_store(), secret), "{message}");
@@ -147,12 +147,12 @@ on_each_store! {
         let mut browser = verified_visitor(&app, ADA).await;
         let (key, secret) = activate_new_key(&app, &mut browser, ADA).await;
         let mut stranger = visitor(&app).await;
-        let page = assert_page(&mut stranger, "/clients/disable-by-secret", "Disable a key with its secret").await;
+        let page = assert_page(&mut stranger, "/api-keys/disable-by-secret", "Disable a key with its secret").await;
 
         let wrong = secret.replacen(secret.chars().next().expect("a character"), if secret.starts_with('A') { "B" } else { "A" }, 1);
         for (input, message) in [(wrong.as_str(), "The key or the secret is wrong."), ("", "Fill in all fields."), ("not base64", "The key or the secret is wrong.")] {
             let response = stranger.post(&page, forms::BY_SECRET, &[("key", &key), ("secret", input)]).await;
-            assert_eq!(response.location().as_deref(), Some("/clients/disable-by-secret"));
+            assert_eq!(response.location().as_deref(), Some("/api-keys/disable-by-secret"));
             let page = stranger.follow(response).await;
             assert!(page.flash_message().expect("a message").contains(message), "{message}: {:?}", page.flash_message());
             assert!(input.is_empty() || !page.body.contains(input), "{input}");
@@ -161,7 +161,7 @@ on_each_store! {
         call(&app, &key, &secret).await.expect(200);
 
         let response = stranger.post(&page, forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
-        assert_eq!(response.location().as_deref(), Some("/clients"));
+        assert_eq!(response.location().as_deref(), Some("/api-keys"));
         assert_no_secret(&response, &secret);
 
         let page = stranger.follow(response).await;
@@ -185,7 +185,7 @@ on_each_store! {
         assert!(message.contains("Too many failed attempts from your network."), "{message}");
 
         let response = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
-        assert_eq!(response.location().as_deref(), Some("/clients"));
+        assert_eq!(response.location().as_deref(), Some("/api-keys"));
         assert_eq!(call(&app, &key, &secret).await.status, 429, "a disabled key counts as a wrong secret");
     }
 
@@ -200,10 +200,10 @@ on_each_store! {
             ("<script>alert(1)</script>", "This key isn’t valid for your email address."),
             (&"ab".repeat(20), "This key isn’t valid for your email address."),
         ] {
-            let page = browser.open("/clients").await;
+            let page = browser.open("/api-keys").await;
 
             let response = browser.post(&page, forms::ACTIVATE, &[("key", input)]).await;
-            assert_eq!((response.status, response.location().as_deref()), (303, Some("/clients")), "{input}");
+            assert_eq!((response.status, response.location().as_deref()), (303, Some("/api-keys")), "{input}");
 
             let page = browser.follow(response).await;
             assert!(page.flash_message().expect("a message").contains(message), "{input}: {:?}", page.flash_message());
@@ -221,7 +221,7 @@ on_each_store! {
 
             browser.send(cross).await.page(403, "This request did not come from this portal");
             for method in [Method::PUT, Method::DELETE] {
-                let request = browser.with_browser_headers(browser.request(method.clone(), form), "/clients");
+                let request = browser.with_browser_headers(browser.request(method.clone(), form), "/api-keys");
                 assert_eq!(browser.send(request).await.status, 405, "{method} {form}");
             }
 
@@ -234,12 +234,12 @@ on_each_store! {
                 (FORM, "key=%ff", 400),
             ] {
                 let request = browser.request(Method::POST, form).header(CONTENT_TYPE, kind).body(body);
-                let response = browser.send(browser.with_browser_headers(request, "/clients")).await;
+                let response = browser.send(browser.with_browser_headers(request, "/api-keys")).await;
                 assert_eq!(response.status, status, "{form} {kind} {body}: {}", response.text());
             }
 
             let large = browser.request(Method::POST, form).header(CONTENT_TYPE, FORM).body("key=".to_owned() + &"x".repeat(1_000_000));
-            browser.send(browser.with_browser_headers(large, "/clients")).await.page(413, "The form contains too much data");
+            browser.send(browser.with_browser_headers(large, "/api-keys")).await.page(413, "The form contains too much data");
             app.browser().post_form(form, &[("key", "x")]).await.page(401, "");
         }
     }
@@ -261,7 +261,7 @@ async fn trace_log_contains_no_api_key_or_secret() {
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
     ]);
     let mut browser = Browser::new(process.address, &process.origin());
-    let page = browser.open("/clients").await;
+    let page = browser.open("/api-keys").await;
     let page = browser.submit(&page, forms::SEND, &[("address", ADA)]).await;
     let is_code = |word: &str| word.len() == 6 && word.bytes().all(|b| b.is_ascii_digit());
     let subject = mail.wait_for(1).await.remove(0).subject;
@@ -275,7 +275,7 @@ async fn trace_log_contains_no_api_key_or_secret() {
     let pair = (key.clone(), secret.clone());
     assert_eq!(rotate(&mut browser, &pair, &pair).await.status, 303);
     let disabled = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
-    assert_eq!(disabled.location().as_deref(), Some("/clients"));
+    assert_eq!(disabled.location().as_deref(), Some("/api-keys"));
     let encoded: String = url::form_urlencoded::byte_serialize(secret.as_bytes()).collect();
 
     let log = process.stop();

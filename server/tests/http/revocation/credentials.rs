@@ -42,7 +42,7 @@ pub enum CredentialKind {
     GateCookie,
     /// A gate cookie for a whole domain.
     SharedGateCookie,
-    /// A password for programs behind the gate.
+    /// A password for programs behind forward auth.
     AppPassword,
     /// An OpenID Connect authorization code.
     AuthorizationCode,

@@ -58,7 +58,7 @@ on_each_store! {
         assert_eq!(page.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), Some(""));
 
         add_key(&mut owner.browser, &mut key).await;
-        for path in ["/account/security", "/security-keys"] {
+        for path in ["/account/security", "/passkeys"] {
             let page = owner.browser.open(path).await;
             assert_eq!(page.attribute("template[data-removed-passkeys]", "data-name").as_deref(), Some(ADA), "{path}");
         }

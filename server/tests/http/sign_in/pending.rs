@@ -53,9 +53,9 @@ fn body(path: &str, data: &OwnerData) -> String {
             json!({ "otp": "123456", "next_otp": "234567", "name": "Mine", "factor": factor }).to_string()
         }
         path if path.ends_with("/send") => format!("address={GRACE}"),
-        // These forms echo their `key` field, so sending the factor id would look like a leak.
-        path if path.contains("/clients/") || path.starts_with("/quorum") => {
-            format!("client={factor}&key=Mine&old_key=Mine&secret=Mine&code=123456")
+        // These forms echo their fields `id` and `key`, so sending the factor id would look like a leak.
+        path if path.contains("/api-keys/") || path.starts_with("/quorum") => {
+            format!("id={UNKNOWN_ID}&key=Mine&old_key=Mine&secret=Mine&code=123456")
         }
         // The OpenID pages copy the form's fields into the query of a redirect.
         path if OIDC_PAGES.contains(&path) => "client_id=unknown".to_owned(),

@@ -29,7 +29,7 @@ async fn front_page_redirects_to_sign_in_by_default() {
     let mut browser = app.browser();
     let page = browser.open("/").await;
     assert_eq!(page.path, "/sign-in");
-    assert_eq!(page.attributes(".footer a", "href"), ["/try", "/vault", "/quorum", "/clients"]);
+    assert_eq!(page.attributes(".footer a", "href"), ["/try", "/vault", "/quorum", "/api-keys"]);
     browser.get("/try").await.page(200, "Four ways to prove it’s you");
 }
 
@@ -61,11 +61,11 @@ async fn header_has_navigation_links_only_if_the_walkthrough_is_the_front_page()
         let account_links = page.attributes(".nav-person a", "href");
         let account_paths: Vec<_> = account_links.iter().filter_map(|link| link.split('?').next()).collect();
         assert_eq!(account_paths, account.as_slice(), "{path}");
-        assert_eq!(links(&page, ".footer"), owned(&[("MFA API keys", "/clients")]), "{path}");
+        assert_eq!(links(&page, ".footer"), owned(&[("MFA API keys", "/api-keys")]), "{path}");
 
         let page = organisation.browser().get(path).await;
         assert_eq!(links(&page, ".nav-row"), [], "{path}");
-        assert_eq!(page.attributes(".footer a", "href"), ["/try", "/vault", "/quorum", "/clients", "/api/docs"]);
+        assert_eq!(page.attributes(".footer a", "href"), ["/try", "/vault", "/quorum", "/api-keys", "/api/docs"]);
     }
 }
 

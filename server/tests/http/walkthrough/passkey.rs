@@ -11,8 +11,8 @@ use testkit::visit::{forms, level, visitor};
 use super::devices::verify_email;
 use crate::sign_in::step_up::add_key;
 
-const PAGE: &str = "/security-keys";
-const DEMO_KEY: &str = "/forms/security-keys/demo-key";
+const PAGE: &str = "/passkeys";
+const DEMO_KEY: &str = "/forms/passkeys/demo-key";
 const REPLAY: &str = "/forms/try/security-key/replay";
 const PHISHING: &str = "/forms/try/security-key/phishing";
 const KEEP: &str = "/forms/account/keep";
@@ -30,7 +30,7 @@ async fn verify(browser: &mut Browser, key: &mut Authenticator) -> (TestResponse
     let page = browser.open(PAGE).await;
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
-    let page = browser.submit(&page, "/forms/security-keys/authenticate", &[("answer", &answer)]).await;
+    let page = browser.submit(&page, "/forms/passkeys/authenticate", &[("answer", &answer)]).await;
     (page, options["publicKey"]["challenge"].as_str().expect("a challenge").to_owned())
 }
 

@@ -24,7 +24,7 @@ on_each_store! {
         let page = browser.open(RESULTS).await;
         page.page(200, "You tried 1 of 4 sign-in methods");
         assert_eq!(page.texts("[data-attack=Phishing] strong"), ["Attack worked"]);
-        assert_eq!(page.attributes(".results-table a", "href"), ["/email-code", "/totp", "/security-keys"]);
+        assert_eq!(page.attributes(".results-table a", "href"), ["/email-code", "/totp", "/passkeys"]);
         assert!(page.texts(".session-card dd")[0].starts_with(store));
         assert!(page.texts(".threat, .guessing").is_empty());
         assert_eq!(page.texts(".session-card li"), ["Your sign-in method", "What you sent, for replays", "These results"]);
@@ -46,7 +46,7 @@ async fn skipping_every_step_leads_to_the_results() {
     let mut browser = visitor(&app).await;
 
     let mut page = browser.open("/email-code").await;
-    for next in ["/totp", "/hotp", "/security-keys", RESULTS] {
+    for next in ["/totp", "/hotp", "/passkeys", RESULTS] {
         assert_eq!(page.attributes(".skip-step a", "href"), [next]);
         page = browser.open(next).await;
     }
@@ -59,8 +59,8 @@ async fn next_step_link_jumps_over_completed_and_skipped_steps() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = visitor(&app).await;
 
-    let page = browser.open("/security-keys").await;
-    let page = browser.submit(&page, "/forms/security-keys/demo-key", &[]).await;
+    let page = browser.open("/passkeys").await;
+    let page = browser.submit(&page, "/forms/passkeys/demo-key", &[]).await;
     assert_eq!(page.texts(".rail-small")[..3], ["skipped"; 3]);
     assert_eq!(page.attributes(".next-step a", "href"), [RESULTS]);
     assert_eq!(browser.open("/").await.attributes(".next-step a", "href"), [RESULTS]);
@@ -80,7 +80,7 @@ async fn walkthrough_pages_return_401_after_the_session_expires() {
 
     app.advance(61 * 60);
 
-    for path in ["/totp", "/hotp", "/security-keys", RESULTS] {
+    for path in ["/totp", "/hotp", "/passkeys", RESULTS] {
         browser.get(path).await.page(401, "Your session has ended");
     }
     assert_eq!(browser.get("/email-code").await.status, 200, "the first step starts a new session");

@@ -9,7 +9,7 @@ use testkit::browser::Browser;
 use crate::quorum::pages::deal;
 use crate::vault::api::{TOTPS, with_user_hash};
 
-const PAGES: [&str; 6] = ["/totp", "/quorum", "/quorum/split", "/quorum/ask", "/quorum/redeal", "/clients"];
+const PAGES: [&str; 6] = ["/totp", "/quorum", "/quorum/split", "/quorum/ask", "/quorum/redeal", "/api-keys"];
 
 #[tokio::test]
 async fn feature_that_is_off_has_no_routes_links_or_documentation() {
@@ -18,7 +18,7 @@ async fn feature_that_is_off_has_no_routes_links_or_documentation() {
     let mut browser = signed_in(&app, ADA).await;
     let links = browser.open("/account").await.attributes("a", "href");
 
-    for path in ["/try", "/vault", "/quorum", "/clients"] {
+    for path in ["/try", "/vault", "/quorum", "/api-keys"] {
         assert_eq!(browser.get(path).await.status, 404, "{path}");
         assert!(!links.iter().any(|link| link.starts_with(path)), "{path}");
     }

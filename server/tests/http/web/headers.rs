@@ -29,11 +29,11 @@ fn standalone_csp(page: &TestResponse) -> String {
 #[track_caller]
 pub fn assert_headers(response: &TestResponse, context: &str) {
     // Pages that call `fetch` need `connect-src` in their CSP.
-    let uses_fetch = ["/security-keys", "/account/passkey", "/sign-in", "/step-up", "/vault-worker.js"]
+    let uses_fetch = ["/passkeys", "/account/passkey", "/sign-in", "/step-up", "/vault-worker.js"]
         .contains(&response.path.as_str())
         || ["/account/security", "/account/add", "/account/add/passkey", "/account/add/soon", "/setup/passkey"]
             .contains(&response.path.as_str())
-        || ["/account/add/device", "/account/role-key", "/account/keep"].contains(&response.path.as_str())
+        || ["/account/add/device", "/account/console-passkey", "/account/keep"].contains(&response.path.as_str())
         || ["/quorum/", "/api/docs"].iter().any(|prefix| response.path.starts_with(prefix));
     let extra_directives = if ["/vault", "/vault/offline"].contains(&response.path.as_str()) {
         " blob:; connect-src 'self'; manifest-src 'self'; worker-src 'self'"

@@ -233,7 +233,7 @@ on_each_store! {
 
         let mut browser = verified_visitor(&app, GRACE).await;
         let key = request_key(&app, &mut browser, GRACE).await;
-        let page = browser.open("/clients").await;
+        let page = browser.open("/api-keys").await;
         let pages = submit_concurrently(&browser, 2, &page, crate::mfa_api::page::forms::ACTIVATE, &[("key", &key)]).await;
         assert_identical(&pages, 200);
         assert!(!pages[0].texts("#api-secret").concat().is_empty());

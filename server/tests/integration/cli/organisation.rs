@@ -1,4 +1,4 @@
-//! The commands for invitations, leavers, roles, hardware tokens, the gate and the audit log.
+//! The commands for invitations, leavers, roles, hardware tokens, forward auth and the audit log.
 
 use serde_json::{Value, json};
 use testkit::commands::{ADA, Postern};

@@ -109,17 +109,17 @@ async fn locked_application_is_shown_and_diagnosed_until_the_account_is_unblocke
         assert_eq!(client.log_in("ada", "00000000").await, Verdict::Reject);
     }
 
-    let remedy = " accounts unblock ";
+    let remedy = " accounts unlock ";
     let shown = ["locked SSH.", remedy, "application locked, SSH, from", "radius refused (wrong code), SSH, from"];
     expect(&postern, "accounts show ada", 0, &shown);
     expect(
         &postern,
         "accounts why ada",
         0,
-        &["SSH: Denied: too many wrong codes", " accounts unblock Ada@example.org`"],
+        &["SSH: Denied: too many wrong codes", " accounts unlock Ada@example.org`"],
     );
 
-    expect(&postern, "accounts unblock ada", 0, &[]);
+    expect(&postern, "accounts unlock ada", 0, &[]);
     for line in ["accounts show ada", "accounts why ada"] {
         assert!(!expect(&postern, line, 0, &[]).contains(remedy), "{line}");
     }

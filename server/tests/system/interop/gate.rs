@@ -19,7 +19,7 @@ use crate::interop::{ChildGuard, tool};
 pub const ADA: &str = "ada@example.org";
 pub const DEBIAN_NGINX: &str = "/usr/sbin/nginx";
 const HOSTS: [&str; 3] = ["wiki.example.org", "public.example.org", "shop.example.net"];
-/// A host on which the proxies ask the gate only about `/private`.
+/// A host on which the proxies ask forward auth only about `/private`.
 pub const PARTLY_PROTECTED_HOST: &str = "blog.example.org";
 const SETTINGS: [(&str, &str); 4] = [
     ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),

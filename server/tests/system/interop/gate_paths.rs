@@ -1,4 +1,4 @@
-//! Differential fuzzing of path rules: what the gate treats as public must be public in Tomcat, Node and nginx.
+//! Differential fuzzing of path rules: what forward auth treats as public must be public in Tomcat, Node and nginx.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -78,7 +78,7 @@ async fn route(server: SocketAddr, path: &str) -> Vec<String> {
     response.lines().filter_map(|line| line.strip_prefix("Area: ")).map(str::to_owned).collect()
 }
 
-/// Returns the paths of a host that the gate allows without a session.
+/// Returns the paths of a host that forward auth allows without a session.
 async fn public_paths<'p>(app: &TestApp, host: &str, paths: &'p BTreeSet<String>) -> BTreeSet<&'p String> {
     let method = Method::get();
     let mut public = BTreeSet::new();

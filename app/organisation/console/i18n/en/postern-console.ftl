@@ -1648,7 +1648,7 @@ console-event-api-key-disabled = { $actor } disabled the MFA API key { $name } o
 console-event-api-key-email-codes-changed = { $actor } changed the email settings of the MFA API key { $name } of { $address }.
 console-event-api-key-handed-over = { $actor } handed the MFA API key { $name } of { $address } over to { $subject }.
 console-event-api-key-resumed = { $actor } resumed the MFA API key { $name } of { $address }.
-console-event-api-key-rotated = The MFA API key { $name } of { $address } was replaced.
+console-event-api-key-rotated = The MFA API key { $name } of { $address } was rotated.
 console-event-api-key-suspended = { $actor } suspended the MFA API key { $name } of { $address }.
 console-event-app-password-created = { $actor } created the app password { $name }.
 console-event-app-password-removed = { $actor } removed the app password { $name }.
@@ -1856,7 +1856,7 @@ console-api-key = API key
        *[other] { $number } users
     }
 console-api-key-status = Active
-    .rotating = Being replaced
+    .rotating = Being rotated
     .suspended = Suspended
     .reported = Reported
     .former-address = Former address
@@ -1889,11 +1889,11 @@ console-resume-key = Resume
 console-hand-over-key = Hand over
     .title = Hand over an API key
     .new-owner = New owner
-    .warning = { $address } still knows the secret. Ask the new owner to replace the key.
+    .warning = { $address } still knows the secret. Ask the new owner to rotate the key.
     .active = The former owner can use the key until it is replaced or suspended.
     .suspended = The key stays suspended. The new owner can still replace it.
     .rotation = Only a key of the new owner can replace it. They need the old secret, from the service’s configuration.
-    .done = The API key { $name } now belongs to { $address }. Ask them to replace it.
+    .done = The API key { $name } now belongs to { $address }. Ask them to rotate it.
 console-stopping-services = { $count ->
         [one] { $number } service will stop
        *[other] { $number } services will stop

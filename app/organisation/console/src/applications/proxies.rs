@@ -99,7 +99,7 @@ fn without_instructions(file: &str) -> &str {
 /// `hosts` must not be empty.
 fn nginx_site(portal: &PortalAddress, hosts: &[&str]) -> ProxyFile {
     let name = hosts[0];
-    // nginx refuses two upstreams with the same name. The name is also the `Host` of its requests to the gate.
+    // nginx refuses two upstreams with the same name. The name is also the `Host` of its requests to forward auth.
     let upstream = format!("{name}.postern");
     let http = with_address(without_instructions(NGINX_HTTP), portal);
     let http = http.replace("upstream postern", &format!("upstream {upstream}"));
@@ -199,7 +199,7 @@ fn caddy_gate(portal: &PortalAddress) -> ProxyFile {
         PortalAddress::Http(_) => format!("{portal} {{"),
         PortalAddress::Https { host, .. } => format!(
             "https://{portal} {{\n\
-             \t\t# The gate does not answer under the portal's own host.\n\
+             \t\t# Forward auth does not answer under the portal's own host.\n\
              \t\theader_up Host postern\n\
              \t\ttransport http {{\n\
              \t\t\ttls_server_name {host}\n\

@@ -49,7 +49,7 @@ fn row(RefusedRequest { request, person }: RefusedRequest, now: Timestamp) -> An
     view! { <li class="refusal">{who}<span>{time}</span><p>{reason}{value}</p></li> }.into_any()
 }
 
-/// Translates the reasons of the gate and of RADIUS. Those of OAuth stay as the application got them, so that they
+/// Translates the reasons of forward auth and of RADIUS. Those of OAuth stay as the application got them, so that they
 /// match its log.
 fn reason(request: &RefusalView) -> Option<String> {
     Some(match (request.error.as_str(), request.level) {

@@ -1,4 +1,4 @@
-//! Divides an application into the parts that its rules tell apart. What each requires is asked of the gate's own
+//! Divides an application into the parts that its rules tell apart. What each requires is asked of forward auth's own
 //! lookup, so shadowed rules and contested hosts count as they do for a request.
 
 use std::collections::BTreeMap;

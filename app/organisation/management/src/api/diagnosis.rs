@@ -42,7 +42,7 @@ async fn diagnose(
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 struct AccessQuery {
-    /// The URL of an application behind the gate.
+    /// The URL of an application behind forward auth.
     #[param(example = "https://wiki.example.org/")]
     url: String,
 }
@@ -66,7 +66,7 @@ struct AccessCheck {
     security(("adminToken" = ["accounts:read"])),
     params(AccountPath, AccessQuery),
     responses(
-        (status = OK, description = "The verdict of the gate.", body = AccessCheck),
+        (status = OK, description = "The verdict of forward auth.", body = AccessCheck),
         ErrorResponses<(TokenRoute, NamedAccount)>,
     ),
 )]

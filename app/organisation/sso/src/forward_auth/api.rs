@@ -164,7 +164,7 @@ impl ForwardAuthState {
     async fn decide(&self, family: ProxyFamily, network: Network, parts: &Parts) -> Result<Identity, Denial> {
         let Parts { headers, uri, .. } = parts;
         if !self.proxies.is_trusted(parts) {
-            return Err(Denial::Proxy("The gate answers only trusted proxies."));
+            return Err(Denial::Proxy("Forward auth answers only trusted proxies."));
         }
         // Reject calls to the portal's public host name: they arrive through a trusted proxy, so anyone could probe the
         // access rules. HTTP/2 carries the host in the URI (RFC 9113 §8.3.1).
@@ -372,7 +372,7 @@ fn is_navigation(headers: &HeaderMap) -> bool {
 }
 
 /// Builds the 200 response with identity headers for the upstream application. Every header is set, even if empty, so
-/// that clients cannot spoof it. `Cookie` and `Authorization` are echoed with the gate's credentials removed.
+/// that clients cannot spoof it. `Cookie` and `Authorization` are echoed with Postern's own credentials removed.
 fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCode> {
     let Identity { user, email, name, groups, level } = identity;
     let groups = groups.join(",");

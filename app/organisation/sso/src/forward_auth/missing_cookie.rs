@@ -31,7 +31,7 @@ impl ForwardAuth {
 
 /// Why a script's request probably has no gate cookie, although its user has signed in.
 enum MissingCookie {
-    /// The browser was sent to sign in, but its one-time code has not reached the gate.
+    /// The browser was sent to sign in, but its one-time code has not reached forward auth.
     NotExchanged,
     /// The request comes from a page on this other protected host.
     OtherHost(String),

@@ -1,4 +1,4 @@
-//! The gate: forward auth for applications behind a reverse proxy. Browsers authenticate with the gate cookie,
+//! Forward auth: forward auth for applications behind a reverse proxy. Browsers authenticate with the gate cookie,
 //! issued at `/forward_auth`. Other clients send an app password.
 
 pub mod api;

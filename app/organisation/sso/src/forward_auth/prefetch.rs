@@ -4,9 +4,9 @@
 //! A worker does not see the requests of the portal's page. So that page loads one image for each host, through these
 //! redirects:
 //!
-//! 1. At [`START_PATH`] on the host, the gate sets the nonce cookie, and adds the nonce to the ticket.
+//! 1. At [`START_PATH`] on the host, forward auth sets the nonce cookie, and adds the nonce to the ticket.
 //! 2. At [`CODE_PAGE`], the portal checks that the ticket is for the browser's session, and issues a one-time code.
-//! 3. At the host, the gate exchanges the code for the cookie, as it does for a redirect.
+//! 3. At the host, forward auth exchanges the code for the cookie, as it does for a redirect.
 //! 4. The portal serves its icon. So the image loads only if the host has set the cookie.
 //!
 //! Browsers allow these cookies only if the host and the portal are on the same site (RFC 6265bis §5.2). Otherwise, and
@@ -22,7 +22,7 @@ use postern_web::ui::prelude::*;
 use super::service::ForwardAuth;
 use super::tokens::{Grant, PrefetchTicket, Scope};
 
-/// Below [`CODE_PATH`](super::tokens::CODE_PATH), which proxies send to the gate. The ticket follows it.
+/// Below [`CODE_PATH`](super::tokens::CODE_PATH), which proxies send to forward auth. The ticket follows it.
 pub(super) const START_PATH: &str = "/postern-gate/pass/start/";
 
 const CODE_PAGE: Page = Page::FORWARD_AUTH_CODE;
@@ -72,7 +72,7 @@ impl ForwardAuth {
     }
 }
 
-/// No rule is checked here: the page that issued the ticket has done so, and the gate does so for each request.
+/// No rule is checked here: the page that issued the ticket has done so, and forward auth does so for each request.
 async fn redirect_with_code(visitor: Visitor, State(forward_auth): State<ForwardAuth>) -> UiResult {
     let refused = || Reply::html(String::new()).status(StatusCode::FORBIDDEN);
 

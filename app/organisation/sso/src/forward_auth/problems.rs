@@ -9,7 +9,7 @@ problem_kinds! {
     APP_PASSWORD: UNAUTHORIZED "app-password" "App password refused"
         "The app password is wrong, has expired or was removed, or is not for the host of the request.";
     GATE_CLOSED: FORBIDDEN "gate-closed" "Not allowed"
-        "No rule of the gate allows the request, or not with this app password. Or the proxy's report of it can't be read, or its sender is not a trusted proxy.";
+        "No rule of forward auth allows the request, or not with this app password. Or the proxy's report of it can't be read, or its sender is not a trusted proxy.";
 }
 
 refusal_sets! {

@@ -1,4 +1,4 @@
-//! The store keys of the gate, and the associated data of its encrypted tokens.
+//! The store keys of forward auth, and the associated data of its encrypted tokens.
 
 #![expect(clippy::disallowed_methods, reason = "defines store keys")]
 

@@ -1,4 +1,4 @@
-//! Encrypts, stores and reads the gate's [tokens](super::tokens).
+//! Encrypts, stores and reads the [tokens](super::tokens) of forward auth.
 
 use std::cmp::Reverse;
 use std::sync::Arc;

@@ -1,6 +1,6 @@
-//! Tokens that the gate issues to browsers.
+//! Tokens that forward auth issues to browsers.
 //!
-//! - A *gate cookie* identifies a session, to the gate only. It is sealed with its [`Scope`].
+//! - A *gate cookie* identifies a session, to forward auth only. It is sealed with its [`Scope`].
 //! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes. It
 //!   grants nothing, so it does not expire.
 //! - A one-time *code* is exchanged for that cookie at the application's host, for which the portal cannot set cookies.
@@ -95,7 +95,7 @@ pub fn nonce_cookie(nonce: String) -> Option<HeaderValue> {
     cookies::build(NONCE_COOKIE, nonce, NONCE_TTL, true).to_string().try_into().ok()
 }
 
-/// Returns the `Cookie` header to forward upstream, with the gate's own cookies removed.
+/// Returns the `Cookie` header to forward upstream, with the gate cookies removed.
 pub fn without_gate_cookies(headers: &HeaderMap) -> HeaderValue {
     cookies::without(headers, &[HOST_COOKIE, SHARED_COOKIE, NONCE_COOKIE])
 }
@@ -114,7 +114,7 @@ pub struct PrefetchTicket {
     pub url: String,
     /// The domain that shares the cookie, or `None` if it belongs to the host.
     pub domain: Option<String>,
-    /// Set by the gate, once the browser has been at the host.
+    /// Set by forward auth, once the browser has been at the host.
     pub nonce: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! Decides authorization requests (OpenID Connect Core §3.1.2), by the same check as the gate's rules.
+//! Decides authorization requests (OpenID Connect Core §3.1.2), by the same check as the rules of forward auth.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -87,7 +87,7 @@ impl Grants for Provider {
     }
 }
 
-/// Returns the applications behind the gate that a session has opened. Hosts under a wildcard cannot be named.
+/// Returns the applications behind forward auth that a session has opened. Hosts under a wildcard cannot be named.
 fn opened_behind_proxy(catalog: &Catalog, session: &SessionOrigin) -> Vec<String> {
     let opened = catalog.applications().filter(|it| it.proxy().is_some() && session.opened.contains(&it.audit_name()));
     opened.map(|application| application.name.clone()).collect()

@@ -2,7 +2,7 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `request`, `authorization` | validating an authorization request, and deciding it by the gate's rules |
+//! | `request`, `authorization` | validating an authorization request, and deciding it by the rules of forward auth |
 //! | `grant`, `token` | what an application was granted, and its opaque tokens |
 //! | `devices` | an account's sessions and grants, grouped by browser or program |
 //! | `exchange`, `claims`, `keys` | the token, userinfo, introspection and revocation use cases; signed ID tokens |

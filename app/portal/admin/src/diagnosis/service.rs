@@ -364,7 +364,7 @@ impl DiagnosisService {
         self.shared.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.into_reason() })
     }
 
-    /// Evaluates the gate's rules for an account and a URL. Without a scheme, the URL is taken to be `https`.
+    /// Evaluates the rules of forward auth for an account and a URL. Without a scheme, the URL is taken to be `https`.
     ///
     /// # Errors
     ///

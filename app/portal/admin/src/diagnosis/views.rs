@@ -72,7 +72,7 @@ pub enum Reason {
     /// An administrator has set the address, and no email code was verified since.
     AddressNotVerified,
     /// The account has a role, but no key with which it works.
-    #[serde(rename = "role-key-needed")]
+    #[serde(rename = "console-passkey-needed")]
     ConsolePasskeyNeeded,
     /// No email can be sent.
     MailServerDown { reply: String },

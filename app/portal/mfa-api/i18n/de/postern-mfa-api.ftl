@@ -30,7 +30,7 @@ api-keys-users =
        *[other] { $number } Personen
     }
 api-keys-apps = Authenticator-App
-api-keys-security-keys = Passkey
+api-keys-passkeys = Passkey
 api-keys-emails = E-Mail-Codes heute
     .use = { $sent } von { $limit }
     .off = Aus. Fragen Sie einen Administrator.

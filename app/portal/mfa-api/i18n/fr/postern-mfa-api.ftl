@@ -30,7 +30,7 @@ api-keys-users =
        *[other] { $number } utilisateurs
     }
 api-keys-apps = Application d’authentification
-api-keys-security-keys = Clé d’accès
+api-keys-passkeys = Clé d’accès
 api-keys-emails = Codes par e-mail aujourd’hui
     .use = { $sent } sur { $limit }
     .off = Désactivés. Contactez un administrateur.

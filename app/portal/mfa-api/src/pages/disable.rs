@@ -23,10 +23,10 @@ use crate::service::MfaApi;
 const PAGE: Page = paths::DISABLE_API_KEY;
 
 /// The session entry that remembers which API key to disable while the owner verifies their email address again.
-const SELECTED_API_KEY: &str = "/clients/disable/which";
+const SELECTED_API_KEY: &str = "/api-keys/disable/which";
 
 /// Path prefix, under `/forms`, for this page's email verification forms.
-const FORM_SCOPE: &str = "clients/disable";
+const FORM_SCOPE: &str = "api-keys/disable";
 
 pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
     Router::new()
@@ -56,7 +56,7 @@ async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult 
     let flash = visitor.flash(PAGE).await?;
 
     let selected: Option<ApiKeyId> = notes(&mfa_api).get(context, SELECTED_API_KEY).await?;
-    let id = query("client").or_else(|| flash.echoed(field!(Disable.client)).map(str::to_owned));
+    let id = query("id").or_else(|| flash.echoed(field!(Disable.id)).map(str::to_owned));
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
     let found = async {
         let owner = mfa_api.owner(&state).await?;
@@ -79,12 +79,12 @@ async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult 
     Ok(Reply::page(t!("api-keys-disable-title"), SCRIPTS, view! { <DisablePage api_key step flash now=state.now /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable", protocol = HtmlForm<MfaApi>)]
-async fn disable(client: Text) -> UiResult {
+#[server(prefix = "/forms", endpoint = "api-keys/disable", protocol = HtmlForm<MfaApi>)]
+async fn disable(id: Text) -> UiResult {
     let visitor: Visitor = extract().await?;
     let mfa_api = Disable::state();
 
-    match mfa_api.disable_owned(&visitor.context, client.text()).await {
+    match mfa_api.disable_owned(&visitor.context, id.text()).await {
         Err(UseCaseError::Refused(MfaApiRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         disabled => disabled?,
     }
@@ -93,17 +93,17 @@ async fn disable(client: Text) -> UiResult {
 }
 
 async fn summarize_disable(visitor: Visitor, form: Disable) -> UiResult<ActionSummary> {
-    Ok(summarize(&visitor, &Disable::state(), t!("step-up-action-disable-key"), &form.client).await?.destructive())
+    Ok(summarize(&visitor, &Disable::state(), t!("step-up-action-disable-key"), &form.id).await?.destructive())
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable/send", protocol = HtmlForm<MfaApi>)]
-async fn send_code(client: Text) -> UiResult {
+#[server(prefix = "/forms", endpoint = "api-keys/disable/send", protocol = HtmlForm<MfaApi>)]
+async fn send_code(id: Text) -> UiResult {
     let visitor: Visitor = extract().await?;
     let mfa_api = SendCode::state();
     let codes = EmailCodes::new(&mfa_api.identity);
 
     let owner = current_owner(&visitor, &mfa_api).await?;
-    let id: ApiKeyId = client.text().parse().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
+    let id: ApiKeyId = id.text().parse().map_err(|_| MfaApiRefusal::UnknownApiKey)?;
     notes(&mfa_api).put(&visitor.context, SELECTED_API_KEY, &id).await?;
     codes.send(&visitor.context, CodeForm::DisableApiKey, &owner.to_string()).await?;
     Ok(Reply::redirect(PAGE))
@@ -118,7 +118,7 @@ pub fn DisablePage(api_key: ApiKeyRecord, step: Step, flash: FlashMessage, now: 
         _ => refusal_note(&flash, CredentialFields::Key, now),
     };
     let key = api_key.key.to_string();
-    let hidden = vec![(field!(Disable.client), api_key.id.to_string())];
+    let hidden = vec![(field!(Disable.id), api_key.id.to_string())];
 
     let content = match step {
         Step::Confirm => view! {
@@ -177,7 +177,7 @@ async fn load_disable_by_secret_page(visitor: Visitor) -> UiResult {
     Ok(Reply::page(t!("api-keys-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/disable-by-secret", protocol = HtmlForm<MfaApi>)]
+#[server(prefix = "/forms", endpoint = "api-keys/disable-by-secret", protocol = HtmlForm<MfaApi>)]
 async fn disable_by_secret(key: Text, secret: SecretText) -> UiResult {
     let visitor: Visitor = extract().await?;
     let mfa_api = DisableBySecret::state();

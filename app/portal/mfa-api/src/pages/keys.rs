@@ -1,4 +1,4 @@
-//! The `/clients` page, where an owner verifies an email address, sees its API keys and creates new keys.
+//! The `/api-keys` page, where an owner verifies an email address, sees its API keys and creates new keys.
 
 use postern_core::engine::none_if_refused;
 use postern_core::factor::email_code::{self, Purpose};
@@ -22,7 +22,7 @@ use crate::service::{MfaApi, OwnedApiKey};
 const PAGE: Page = Page::API_KEYS;
 
 /// Path prefix, under `/forms`, for this page's email verification forms.
-const FORM_SCOPE: &str = "clients";
+const FORM_SCOPE: &str = "api-keys";
 
 pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
     Router::new()
@@ -90,7 +90,7 @@ async fn load_page(ApiKeyOwner(visitor): ApiKeyOwner, State(mfa_api): State<MfaA
     Ok(Reply::page(t!("api-keys-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/ask", protocol = HtmlForm<MfaApi>)]
+#[server(prefix = "/forms", endpoint = "api-keys/ask", protocol = HtmlForm<MfaApi>)]
 async fn request_key() -> UiResult {
     let ApiKeyOwner(visitor) = extract().await?;
     let mfa_api = RequestKey::state();

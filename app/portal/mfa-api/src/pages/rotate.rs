@@ -1,4 +1,4 @@
-//! `/clients/rotate`: the API key rotation page. Requires both the old and the new API secret.
+//! `/api-keys/rotate`: the API key rotation page. Requires both the old and the new API secret.
 
 use postern_core::engine::none_if_refused;
 use postern_web::ui::prelude::*;
@@ -18,9 +18,9 @@ pub fn routes() -> Router<MfaApi> {
 async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult {
     let mut flash = visitor.flash(PAGE).await?;
 
-    // Prefill the field for the old API key. The `client` parameter is the key's internal ID, because API keys must not
+    // Prefill the field for the old API key. The parameter `id` is the key's internal ID, because API keys must not
     // appear in URLs.
-    if let Some(id) = query("client") {
+    if let Some(id) = query("id") {
         let state = visitor.state().await?;
         let found = async { mfa_api.ownership.find_owned(&mfa_api.owner(&state).await?, &id).await };
         if let Some(api_key) = none_if_refused(found.await)? {
@@ -31,7 +31,7 @@ async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult 
     Ok(Reply::page(t!("api-keys-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/rotate", protocol = HtmlForm<MfaApi>)]
+#[server(prefix = "/forms", endpoint = "api-keys/rotate", protocol = HtmlForm<MfaApi>)]
 async fn rotate(old_key: Text, old_secret: SecretText, new_key: Text, new_secret: SecretText) -> UiResult {
     let visitor: Visitor = extract().await?;
     let mfa_api = Rotate::state();
@@ -92,7 +92,7 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
             <Card>
                 <Facts>
                     <Fact name=t!("api-keys-apps")>{totp_counts}</Fact>
-                    <Fact name=t!("api-keys-security-keys")>{webauthn_counts}</Fact>
+                    <Fact name=t!("api-keys-passkeys")>{webauthn_counts}</Fact>
                 </Facts>
                 {backup_advice}
                 <div class="actions">

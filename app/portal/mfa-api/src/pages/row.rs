@@ -19,23 +19,23 @@ pub fn routes() -> Router<MfaApi> {
 }
 
 /// Sets the HTTP status that the API returns for rate-limited or malformed one-time codes.
-#[server(prefix = "/forms", endpoint = "clients/options", protocol = HtmlForm<MfaApi>)]
-async fn set_status(client: Text, status: Text) -> UiResult {
+#[server(prefix = "/forms", endpoint = "api-keys/options", protocol = HtmlForm<MfaApi>)]
+async fn set_status(id: Text, status: Text) -> UiResult {
     let ApiKeyOwner(visitor) = extract().await?;
     let mfa_api = SetStatus::state();
 
     let owner = current_owner(&visitor, &mfa_api).await?;
-    let api_key = mfa_api.ownership.find_owned(&owner, client.text()).await?;
+    let api_key = mfa_api.ownership.find_owned(&owner, id.text()).await?;
     mfa_api.change_options(&api_key.key, |options| options.refuses_with_401 = status.text() == "401").await?;
     Ok(Reply::redirect(PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/keep", protocol = HtmlForm<MfaApi>)]
-async fn keep(client: Text) -> UiResult {
+#[server(prefix = "/forms", endpoint = "api-keys/keep", protocol = HtmlForm<MfaApi>)]
+async fn keep(id: Text) -> UiResult {
     let ApiKeyOwner(visitor) = extract().await?;
     let mfa_api = Keep::state();
 
-    match mfa_api.keep_owned(&visitor.context, client.text()).await {
+    match mfa_api.keep_owned(&visitor.context, id.text()).await {
         Err(UseCaseError::Refused(MfaApiRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         kept => kept?,
     }
@@ -43,7 +43,7 @@ async fn keep(client: Text) -> UiResult {
 }
 
 async fn summarize_keep(visitor: Visitor, form: Keep) -> UiResult<ActionSummary> {
-    summarize(&visitor, &Keep::state(), t!("step-up-action-keep-api-key"), &form.client).await
+    summarize(&visitor, &Keep::state(), t!("step-up-action-keep-api-key"), &form.id).await
 }
 
 /// Renders an API key as a list row, which starts expanded if the key has a warning. `account` is the signed-in viewer.
@@ -109,7 +109,7 @@ fn details(api_key: &ApiKeyRecord, usage: Usage, emails_today: u32) -> AnyView {
     view! {
         <dl>
             <Fact name=t!("api-keys-apps")>{user_count(usage.totp)}</Fact>
-            <Fact name=t!("api-keys-security-keys")>{user_count(usage.keys)}</Fact>
+            <Fact name=t!("api-keys-passkeys")>{user_count(usage.keys)}</Fact>
             <Fact name=t!("api-keys-emails")>{emails}</Fact>
             <Fact name=t!("api-keys-failures")>{number(usage.failures)}</Fact>
             <Fact name=t!("api-keys-created")><Day at=created_at /></Fact>
@@ -122,7 +122,7 @@ fn details(api_key: &ApiKeyRecord, usage: Usage, emails_today: u32) -> AnyView {
 
 fn actions(api_key: &ApiKeyRecord, account: Option<UserId>) -> AnyView {
     let link = |page: Page, label: String, kind: Kind| {
-        let href = format!("{page}?client={}", api_key.id);
+        let href = format!("{page}?id={}", api_key.id);
         let described = format!("{label}: {}", key_name(api_key));
         view! { <ButtonLink label href kind described /> }
     };
@@ -135,7 +135,7 @@ fn actions(api_key: &ApiKeyRecord, account: Option<UserId>) -> AnyView {
 
 fn status_option(api_key: &ApiKeyRecord) -> AnyView {
     let (current, other) = if api_key.options.refuses_with_401 { ("401", "429") } else { ("429", "401") };
-    let hidden = vec![(field!(SetStatus.client), api_key.id.to_string()), (field!(SetStatus.status), other.into())];
+    let hidden = vec![(field!(SetStatus.id), api_key.id.to_string()), (field!(SetStatus.status), other.into())];
     let label = t!("api-keys-use-status", status = other);
     let button = view! { <ButtonForm action=SetStatus::PATH label kind=Kind::Quiet hidden /> };
 
@@ -160,7 +160,7 @@ fn notices(api_key: &ApiKeyRecord, account: Option<UserId>, throttled_users: usi
 /// "keep" button that does so.
 fn suspension_notice(api_key: &ApiKeyRecord, account: Option<UserId>) -> AnyView {
     if account.is_some_and(|account| api_key.awaits_review_by(account)) {
-        let hidden = vec![(field!(Keep.client), api_key.id.to_string())];
+        let hidden = vec![(field!(Keep.id), api_key.id.to_string())];
         let label = t!("api-keys-keep");
         let button = view! { <ButtonForm once=true action=Keep::PATH label kind=Kind::Outlined hidden /> };
         return remark(t!("api-keys-suspended-review"), Some(button.into_any()));

@@ -138,19 +138,19 @@ pub fn samples(samples: &mut Samples) {
         ("disabled", FlashMessage::custom(&KeyOutcome::Disabled), empty()),
         ("key-gone", FlashMessage::custom(&KeyOutcome::NotFound), empty()),
     ] {
-        samples.add(format!("clients-{name}"), Page::API_KEYS, || view! { <KeysPage stage flash now /> });
+        samples.add(format!("api-keys-{name}"), Page::API_KEYS, || view! { <KeysPage stage flash now /> });
     }
 
     let secret = "q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw=".parse().expect("valid secret");
     let shown = ShownSecret::new(&named_api_key(), secret);
     let origin = "http://localhost:3000".to_owned();
-    samples.add("clients-secret", Page::API_KEYS, || view! { <SecretPage shown origin now /> });
+    samples.add("api-keys-secret", Page::API_KEYS, || view! { <SecretPage shown origin now /> });
 
     for (name, rotation) in [
         ("done", Rotation { totp_complete: 1_204, totp_incomplete: 0, keys_complete: 87, keys_incomplete: 0 }),
         ("partly", Rotation { totp_complete: 1_000, totp_incomplete: 204, keys_complete: 0, keys_incomplete: 1 }),
     ] {
-        samples.add(format!("clients-rotated-{name}"), paths::ROTATE_API_KEY, || view! { <RotatedPage rotation /> });
+        samples.add(format!("api-keys-rotated-{name}"), paths::ROTATE_API_KEY, || view! { <RotatedPage rotation /> });
     }
 
     let common = [
@@ -161,11 +161,11 @@ pub fn samples(samples: &mut Samples) {
     let conflicts =
         [("elsewhere", echo(MfaApiRefusal::RotatedElsewhere)), ("unfinished", echo(MfaApiRefusal::RotationUnfinished))];
     for (name, flash) in common.clone().into_iter().chain(conflicts) {
-        samples.add(format!("clients-rotate-{name}"), paths::ROTATE_API_KEY, || view! { <RotatePage flash now /> });
+        samples.add(format!("api-keys-rotate-{name}"), paths::ROTATE_API_KEY, || view! { <RotatePage flash now /> });
     }
     for (name, flash) in common.into_iter().chain([("wait", echo(too_many()))]) {
         let page = || view! { <DisableBySecretPage flash now /> };
-        samples.add(format!("clients-by-secret-{name}"), paths::DISABLE_BY_SECRET, page);
+        samples.add(format!("api-keys-by-secret-{name}"), paths::DISABLE_BY_SECRET, page);
     }
 
     for (name, flash, step) in [
@@ -178,6 +178,6 @@ pub fn samples(samples: &mut Samples) {
         ("sent-void", no_flash(), Step::EnterCode(sent_code_view(NextAttempt::Never, None))),
     ] {
         let page = || view! { <DisablePage api_key=api_key(KEY) step flash now /> };
-        samples.add(format!("clients-disable-{name}"), paths::DISABLE_API_KEY, page);
+        samples.add(format!("api-keys-disable-{name}"), paths::DISABLE_API_KEY, page);
     }
 }

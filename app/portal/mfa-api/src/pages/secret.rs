@@ -17,7 +17,7 @@ pub fn routes() -> Router<MfaApi> {
         .merge(form::<ConfirmSaved>(Page::API_KEYS))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/create", protocol = HtmlForm<MfaApi>)]
+#[server(prefix = "/forms", endpoint = "api-keys/create", protocol = HtmlForm<MfaApi>)]
 pub async fn create(name: Text) -> UiResult {
     let ApiKeyOwner(visitor) = extract().await?;
     let mfa_api = Create::state();
@@ -29,7 +29,7 @@ async fn summarize_create(_: Visitor, form: Create) -> UiResult<ActionSummary> {
     Ok(summary.detail(t!("api-keys-name"), form.name.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/activate", protocol = HtmlForm<MfaApi>)]
+#[server(prefix = "/forms", endpoint = "api-keys/activate", protocol = HtmlForm<MfaApi>)]
 pub async fn activate(key: Text) -> UiResult {
     let ApiKeyOwner(visitor) = extract().await?;
     let mfa_api = Activate::state();
@@ -42,7 +42,7 @@ async fn summarize_activate(_: Visitor, form: Activate) -> UiResult<ActionSummar
     Ok(summary.detail(t!("api-keys-key"), abbreviate(&key)))
 }
 
-#[server(prefix = "/forms", endpoint = "clients/saved", protocol = HtmlForm<MfaApi>)]
+#[server(prefix = "/forms", endpoint = "api-keys/saved", protocol = HtmlForm<MfaApi>)]
 async fn confirm_saved(key: Text, fingerprint: SecretText) -> UiResult {
     let ApiKeyOwner(visitor) = extract().await?;
     let mfa_api = ConfirmSaved::state();

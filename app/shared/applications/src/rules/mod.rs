@@ -1,4 +1,4 @@
-//! Access rules of the gate (forward auth).
+//! Access rules of forward auth.
 
 mod order;
 mod path;

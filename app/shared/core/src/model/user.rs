@@ -83,7 +83,7 @@ pub struct SessionOrigin {
     /// so a copy of the cookie gains nothing in the moment between that write and the rotation of the id.
     #[serde(default)]
     pub generation: u32,
-    /// The id of this generation, by which the gate renews the session's record without seeing its cookie.
+    /// The id of this generation, by which forward auth renews the session's record without seeing its cookie.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub id: Option<HashedSessionId>,
     /// The generation of the sign-in, or of the last time that the session ended all others. Gate cookies of earlier

@@ -337,7 +337,7 @@ fn title(kind: EventKind) -> String {
 fn next_step(kind: EventKind) -> Option<(String, &'static str)> {
     match kind {
         EventKind::TokenAssigned => Some((t!("notification-token-assigned", "button"), "/account/security")),
-        EventKind::ApiKeyReceived => Some((t!("notification-api-key-received", "button"), "/clients")),
+        EventKind::ApiKeyReceived => Some((t!("notification-api-key-received", "button"), "/api-keys")),
         EventKind::ApplicationLocked => Some((t!("notification-open-applications"), "/account")),
         EventKind::Disowned => Some((t!("notification-sign-in"), "/sign-in")),
         _ => None,

@@ -93,7 +93,7 @@ pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
         heading: t!("mail-api-key"),
         text: t!("mail-api-key", "text", hours = envelope.ttl.as_secs() / 3600),
         code: Some(Secret::new(key.to_string())),
-        button: Some(from.link(t!("mail-continue"), "/clients")),
+        button: Some(from.link(t!("mail-continue"), "/api-keys")),
         notes: vec![t!("mail-api-key", "note")],
         if_unexpected: Some(Advice::new(t!("mail-api-key", "unexpected"))),
         ..Content::default()
@@ -180,7 +180,7 @@ pub fn expiry_notice(
         ExpiringKind::AdminToken => (
             message!("mail-admin-token-expires", name = defang(name)),
             t!("mail-admin-token-expires", "button"),
-            "/admin/api-tokens",
+            "/admin/admin-tokens",
         ),
     };
 

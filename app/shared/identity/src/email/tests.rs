@@ -202,7 +202,7 @@ fn samples() -> Vec<Sample> {
     let expiry = |kind| expiry_notice(sender(), owner(), kind, CHOSEN_NAME, at() + Duration::from_hours(7 * 24), at());
     let failing = |step| backup_alert(sender(), ada(), step, at() - Duration::from_hours(24), at());
     let others = [
-        ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
+        ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/api-keys", Some(key.to_string())),
         ("BareInvitation", bare_invitation().render(sender(), at()), "/invitation?ticket=abc", None),
         ("Invitation", invitation.render(sender(), at()), "/invitation?ticket=abc", None),
         ("Restored", super::template::restored(sender(), owner(), at(), at()), "/sign-in", None),
@@ -211,7 +211,7 @@ fn samples() -> Vec<Sample> {
         ("Reminder", super::reminder(sender(), owner(), false, None, at()), "/account/add", None),
         ("ReminderOfPasskey", super::reminder(sender(), owner(), true, wiki, at()), "/account/add/passkey", None),
         ("AppPasswordExpires", expiry(ExpiringKind::AppPassword), "/account/app-password", None),
-        ("AdminTokenExpires", expiry(ExpiringKind::AdminToken), "/admin/api-tokens", None),
+        ("AdminTokenExpires", expiry(ExpiringKind::AdminToken), "/admin/admin-tokens", None),
         ("Test", test(sender(), ada(), at()), "/", None),
     ];
     let others = others.into_iter().map(|(name, email, path, code)| {

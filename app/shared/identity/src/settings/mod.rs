@@ -34,7 +34,7 @@ crate::settings! {
         pub radius_address: Option<SocketAddr> = computed(|_| None::<SocketAddr>),
         /// Whether the server listens for HTTPS, without a reverse proxy in front of it.
         pub terminates_tls: bool = computed(|_| false),
-        /// Whether `trusted_proxies` is empty, so that the gate answers nobody.
+        /// Whether `trusted_proxies` is empty, so that forward auth answers nobody.
         pub lacks_trusted_proxy: bool = computed(|_| false),
         /// Whether this build has single sign-on, the directory and the console.
         pub has_organisation: bool = computed(|_| true),

@@ -21,7 +21,7 @@ static DEFAULT_MAX_LIFETIME: LazyLock<String> =
 settings! {
     struct SessionSection {
         /// Time without a request after which a signed-in session ends: 5m to 30d, at most `session.max_lifetime`.
-        /// Requests to applications behind the gate count.
+        /// Requests to applications behind forward auth count.
         idle: Duration = setting(IDLE_TIMEOUT, &DEFAULT_IDLE_TIMEOUT, timeout),
         /// Time since sign-in after which a session ends, even if it is in use: 5m to 30d.
         max_lifetime: Duration = setting(MAX_LIFETIME, &DEFAULT_MAX_LIFETIME, timeout),

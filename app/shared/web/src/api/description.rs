@@ -99,7 +99,7 @@ impl Description {
                 "apiKey",
                 header_scheme(
                     "x-mfa-apikey",
-                    "The API key, from `/clients`, the email or `postern api-keys create`: 40 hexadecimal digits.",
+                    "The API key, from `/api-keys`, the email or `postern api-keys create`: 40 hexadecimal digits.",
                 ),
             )
             .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET_DESCRIPTION))

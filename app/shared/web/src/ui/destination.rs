@@ -10,7 +10,7 @@ use super::path::{Page, parameter};
 pub enum Destination {
     /// A page of the portal, without a query string.
     Page(Page),
-    /// An application behind the gate, reached through [`Page::FORWARD_AUTH`].
+    /// An application behind forward auth, reached through [`Page::FORWARD_AUTH`].
     Application(ApplicationRequest),
     /// An application that uses OpenID Connect, reached through [`Page::AUTHORIZATION`].
     Authorization(PendingAuthorization),
@@ -82,7 +82,7 @@ impl PendingAuthorization {
 /// Random bytes by which a [`PendingAuthorization`] is recognised once it has been completed.
 pub type PendingId = [u8; 16];
 
-/// A request that the gate has interrupted.
+/// A request that forward auth has interrupted.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ApplicationRequest {
     /// The URL to return to.

@@ -18,7 +18,7 @@ pub const RETURN_PARAMETER: &str = "return";
 ///
 /// The list is central because features share these names, and because the switch is also on the error pages of
 /// requests that reach no route. A new page names its object with `id`, and needs no entry.
-pub const QUERY_PARAMETERS: [&str; 7] = ["with", "form", "factor", "client", "ticket", "id", RETURN_PARAMETER];
+pub const QUERY_PARAMETERS: [&str; 6] = ["with", "form", "factor", "ticket", "id", RETURN_PARAMETER];
 
 /// The reference documentation of the API.
 pub const API_REFERENCE: &str = "/api/docs";
@@ -58,7 +58,7 @@ crate::pages! {
     /// Sets up a phone or tablet from a device that is signed in.
     ADD_DEVICE = "/account/add/device";
     /// Confirms a further key for the account's role.
-    CONSOLE_PASSKEY = "/account/role-key";
+    CONSOLE_PASSKEY = "/account/console-passkey";
     /// Enrols an authenticator app.
     ADD_APP = "/account/add/app";
     /// Resynchronises a hardware token (RFC 4226 §7.4).
@@ -80,7 +80,7 @@ crate::pages! {
     /// The console's overview. All its other pages are below this path.
     ADMIN = "/admin";
     /// The tokens for the admin API.
-    ADMIN_TOKENS = "/admin/api-tokens";
+    ADMIN_TOKENS = "/admin/admin-tokens";
     /// Redirects to an application protected by forward auth.
     FORWARD_AUTH = "/gate";
     /// Issues the one-time code with which a host's gate cookie is prefetched.
@@ -98,9 +98,9 @@ crate::pages! {
     /// The walkthrough's step for counter-based codes.
     HOTP = "/hotp";
     /// The walkthrough's step for passkeys.
-    PASSKEYS = "/security-keys";
+    PASSKEYS = "/passkeys";
     /// Requests and lists MFA API keys.
-    API_KEYS = "/clients";
+    API_KEYS = "/api-keys";
     /// Keeps a person's own authenticator keys.
     VAULT = "/vault";
     /// Splits an authenticator key among a team.

@@ -137,7 +137,7 @@ mod tests {
             ("/account#codes", "/account?return=x#codes"),
             ("/sign-in?return=x", "/sign-in?return=x"),
             ("/sign-in?return=y", "/sign-in?return=y"),
-            ("/clients", "/clients"),
+            ("/api-keys", "/api-keys"),
             ("otpauth://totp/a?secret=b", "otpauth://totp/a?secret=b"),
         ] {
             assert_eq!(address.append_to(url), expected);

@@ -1,4 +1,4 @@
-//! Fixtures for applications behind the gate.
+//! Fixtures for applications behind forward auth.
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ pub const WIKI: &str = "https://wiki.example.org/";
 pub const CAROL: &str = "carol@example.org";
 pub const SECOND: Duration = Duration::from_secs(1);
 
-/// What the gate says about a request.
+/// What forward auth says about a request.
 pub type Outcome = Result<(), ForwardAuthRefusal>;
 
 pub const ADMITTED: Outcome = Ok(());
@@ -98,7 +98,7 @@ pub async fn gate_cookie(browser: &Visitor, url: &str) -> forward_auth::Result<S
 }
 
 /// Asks forward auth about a request, as a proxy does.
-pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]) -> forward_auth::Result<Identity> {
+pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]) -> gate::Result<Identity> {
     let target: Target = url.parse().expect(url);
     let method = Method::parse(method).expect(method);
     app.portal

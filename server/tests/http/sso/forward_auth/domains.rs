@@ -79,7 +79,7 @@ on_each_store! {
     }
 }
 
-/// Sends a request of an image on the portal's page to the gate. `site` is its `Sec-Fetch-Site`.
+/// Sends a request of an image on the portal's page to forward auth. `site` is its `Sec-Fetch-Site`.
 async fn load_image(app: &TestApp, url: &str, site: &str, set_cookie: &str) -> TestResponse {
     let cookie = set_cookie.split(';').next().expect("a cookie");
     let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", url);

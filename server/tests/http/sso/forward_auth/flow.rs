@@ -191,14 +191,14 @@ async fn address_set_by_an_admin_needs_an_email_code_for_applications_and_api_ke
     let assertion = key.get(&options, &browser.origin, |_| {});
     browser.api(Method::PUT, "/passkeys/authentication", assertion).await.expect(200);
 
-    assert!(browser.open("/clients").await.has_form(forms::STEP_UP_SEND));
+    assert!(browser.open("/api-keys").await.has_form(forms::STEP_UP_SEND));
     let page = browser.open(&portal_path(&navigate(&app, &browser, address).await)).await;
     let codes = codes_sent_to(&app, GRACE).len();
     let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
     let code = wait_for_code(&app, GRACE, codes).await;
     assert_returns_to(&browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await, address);
     assert_allowed(&navigate(&app, &browser, address).await, GRACE, "2");
-    browser.open("/clients").await.page(200, "MFA API keys");
+    browser.open("/api-keys").await.page(200, "MFA API keys");
 }
 
 on_each_store! {

@@ -1,4 +1,4 @@
-//! Requests behind the gate renew the session's own record, although they do not carry its cookie.
+//! Requests behind forward auth renew the session's own record, although they do not carry its cookie.
 
 use postern_core::model::Timestamp;
 use testkit::account::{ADA, Owner, signed_in};

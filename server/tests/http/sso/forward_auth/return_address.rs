@@ -166,7 +166,7 @@ async fn forged_return_address_is_ignored() {
     let ticket = portal_path(&navigate(&app, &browser, WIKI).await).replace("/gate?ticket=", "");
     let mut ada = signed_in(&app, ADA).await;
 
-    for forged in ["https://evil.example/", "//evil.example", "/clients", &ticket] {
+    for forged in ["https://evil.example/", "//evil.example", "/api-keys", &ticket] {
         let page = browser.open(&format!("/sign-in?return={forged}")).await;
         assert!(page.attributes("form", "action").iter().all(|action| !action.contains('?')), "{forged}");
         assert_eq!(ada.get(&format!("/sign-in?return={forged}")).await.location().as_deref(), Some("/account"));

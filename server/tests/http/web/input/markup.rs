@@ -38,8 +38,8 @@ const UNLINKED_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/account/keep/security-key", &["answer"]),
     ("/forms/account/add", &["answer"]),
     ("/forms/account/add/device", &["answer"]),
-    ("/forms/account/role-key/verify", &["id", "answer"]),
-    ("/forms/account/role-key/confirm", &["id", "answer"]),
+    ("/forms/account/console-passkey/verify", &["id", "answer"]),
+    ("/forms/account/console-passkey/confirm", &["id", "answer"]),
     ("/forms/account/add/passkey", &["answer"]),
     ("/forms/account/add/soon", &["answer"]),
     ("/forms/account/hotp/resync", &["code", "next_code"]),
@@ -53,8 +53,8 @@ const UNLINKED_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/step-up/recovery", &["code"]),
     ("/forms/step-up/security-key", &["answer"]),
     ("/forms/step-up/email", &["code"]),
-    ("/forms/security-keys/authenticate", &["answer"]),
-    ("/forms/clients/check", &["code"]),
+    ("/forms/passkeys/authenticate", &["answer"]),
+    ("/forms/api-keys/check", &["code"]),
     ("/forms/not-me", &["ticket"]),
     ("/forms/not-me/restore", &["ticket"]),
     ("/forms/recover", &["ticket"]),
@@ -62,7 +62,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/invitation", &["ticket"]),
     ("/forms/setup/details", &["display_name", "address", "username"]),
     ("/forms/setup/passkey", &["answer"]),
-    ("/forms/clients/disable/check", &["code", "client"]),
+    ("/forms/api-keys/disable/check", &["code", "id"]),
     // Last, because it signs out.
     ("/forms/oidc/logout", &["id_token_hint", "client_id", "post_logout_redirect_uri", "state"]),
 ];
@@ -74,8 +74,8 @@ const ADMIN_FORMS: [(&str, &[&str]); 34] = [
     ("/forms/admin/api-keys/hand-over", &["id", "account"]),
     ("/forms/admin/api-keys/resume", &["id"]),
     ("/forms/admin/api-keys/suspend", &["id"]),
-    ("/forms/admin/api-tokens/create", &["name", "scope", "days"]),
-    ("/forms/admin/api-tokens/revoke", &["token"]),
+    ("/forms/admin/admin-tokens/create", &["name", "scope", "days"]),
+    ("/forms/admin/admin-tokens/revoke", &["token"]),
     ("/forms/admin/applications/add-proxy", &["name", "hosts", "level", "group"]),
     ("/forms/admin/applications/remove", &["id"]),
     ("/forms/admin/applications/remove-icon", &["id"]),
@@ -123,9 +123,9 @@ const BUTTON_ONLY_FORMS: [&str; 35] = [
     "/forms/account/remove-app-password",
     "/forms/account/distrust",
     "/forms/account/unlock-application",
-    "/forms/clients/keep",
-    "/forms/clients/options",
-    "/forms/clients/saved",
+    "/forms/api-keys/keep",
+    "/forms/api-keys/options",
+    "/forms/api-keys/saved",
     "/forms/session/start-over",
     "/forms/account/keep-codes",
     "/forms/step-up/cancel",
@@ -133,9 +133,9 @@ const BUTTON_ONLY_FORMS: [&str; 35] = [
     "/forms/step-up/email/send",
     "/forms/sign-in/resend",
     "/forms/account/address/resend",
-    "/forms/clients/resend",
-    "/forms/clients/disable/resend",
-    "/forms/clients/disable/send",
+    "/forms/api-keys/resend",
+    "/forms/api-keys/disable/resend",
+    "/forms/api-keys/disable/send",
     "/forms/try/attacks",
     "/forms/try/email/replay",
     "/forms/try/totp/replay",
@@ -306,10 +306,10 @@ mod slow {
             assert_no_live_markup(&stranger.get(&session).await, "the reason");
 
             let mut guest = visitor(&app).await;
-            for path in ["/", "/sign-in", "/email-code", "/totp", "/hotp", "/security-keys", "/clients"] {
+            for path in ["/", "/sign-in", "/email-code", "/totp", "/hotp", "/passkeys", "/api-keys"] {
                 crawler.page(&mut guest, path).await;
             }
-            crawler.page(&mut guest, "/clients/disable-by-secret").await;
+            crawler.page(&mut guest, "/api-keys/disable-by-secret").await;
             request_email_code(&app, &mut guest, 1).await;
             begin_totp(&mut guest).await;
             guest.api_post("/hotp", json!({})).await.expect(201);
@@ -331,7 +331,7 @@ mod slow {
             let options = enrolled.api_post("/security-keys/registration", json!({})).await.expect(200);
             let response = Authenticator::new(1).create(&options, &enrolled.origin, |_| {});
             enrolled.api(reqwest::Method::PUT, "/security-keys/registration", response).await.expect(201);
-            for path in ["/", "/email-code", "/totp", "/hotp", "/security-keys", "/account/keep"] {
+            for path in ["/", "/email-code", "/totp", "/hotp", "/passkeys", "/account/keep"] {
                 crawler.page(&mut enrolled, path).await;
             }
 
@@ -371,17 +371,17 @@ mod slow {
             crawler.post_forms(&mut owner.browser, &UNLINKED_FORMS).await;
 
             let mut service = verified_visitor(&app, "service@example.org").await;
-            crawler.page(&mut service, "/clients").await;
+            crawler.page(&mut service, "/api-keys").await;
             let first = activate_new_key(&app, &mut service, "service@example.org").await;
             assert!(!first.1.is_empty());
-            crawler.page(&mut service, "/clients").await;
+            crawler.page(&mut service, "/api-keys").await;
             let disable =
-                service.open("/clients").await.attribute("a[href^='/clients/disable?']", "href").expect("a link");
+                service.open("/api-keys").await.attribute("a[href^='/api-keys/disable?']", "href").expect("a link");
             crawler.page(&mut service, &disable).await;
-            crawler.page(&mut service, "/clients/rotate").await;
+            crawler.page(&mut service, "/api-keys/rotate").await;
             let mut third = signed_in(&app, "third@example.org").await;
-            crawler.post_forms(&mut third, &[("/forms/clients/create", &["name"])]).await;
-            assert_no_live_markup(&third.open("/clients").await, "the names of keys");
+            crawler.post_forms(&mut third, &[("/forms/api-keys/create", &["name"])]).await;
+            assert_no_live_markup(&third.open("/api-keys").await, "the names of keys");
             crawler.page(&mut third, "/account").await;
 
             crawler.admin_console(&app).await;

@@ -35,7 +35,7 @@ const INFALLIBLE_FORMS: [&str; 27] = [
     "/forms/admin/applications/rotate-keys",
     "/forms/admin/audit/verify",
     "/forms/admin/hide-checklist",
-    "/forms/clients/another",
+    "/forms/api-keys/another",
     "/forms/email-code/another",
     "/forms/hotp/start-over",
     "/forms/oidc/continue",
@@ -224,9 +224,9 @@ async fn check_administrator(collector: &mut ErrorCollector) {
         ("/forms/admin/groups/create", "name taken", &[("name", "Interns")]),
         ("/forms/admin/groups/change", "bad name", &[("id", &interns.id), ("name", "a b")]),
         ("/forms/admin/groups/delete", "gone", &[("group", "x")]),
-        ("/forms/admin/api-tokens/create", "no scope", &[("name", "Reports"), ("days", "30")]),
-        ("/forms/admin/api-tokens/create", "no name", &[("scope", "audit:read"), ("days", "30")]),
-        ("/forms/admin/api-tokens/revoke", "malformed", &[("token", "x")]),
+        ("/forms/admin/admin-tokens/create", "no scope", &[("name", "Reports"), ("days", "30")]),
+        ("/forms/admin/admin-tokens/create", "no name", &[("scope", "audit:read"), ("days", "30")]),
+        ("/forms/admin/admin-tokens/revoke", "malformed", &[("token", "x")]),
     ];
     collector.expect_errors(&mut browser, &rows).await;
     check_applications(&app, &mut browser, collector).await;
@@ -279,7 +279,7 @@ async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mu
 /// Checks form errors for a new anonymous session with no factors or pending codes.
 async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
     let mut browser = visitor(app).await;
-    for form in ["/forms/email-code/send", "/forms/sign-in/send", "/forms/clients/send"] {
+    for form in ["/forms/email-code/send", "/forms/sign-in/send", "/forms/api-keys/send"] {
         let rows: [Row<'_>; 4] = [
             (form, "missing", &[("address", "")]),
             (form, "malformed", &[("address", "ada")]),
@@ -288,7 +288,7 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
         ];
         collector.expect_errors(&mut browser, &rows).await;
     }
-    for form in ["/forms/email-code", "/forms/sign-in", "/forms/clients"] {
+    for form in ["/forms/email-code", "/forms/sign-in", "/forms/api-keys"] {
         let check = format!("{form}/check");
         let resend = format!("{form}/resend");
         collector
@@ -310,13 +310,13 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/hotp/resync", "gone", &code_pair),
                 ("/forms/hotp/rename", "gone", &[("name", "Token")]),
                 ("/forms/hotp/remove", "gone", &[]),
-                ("/forms/security-keys/register", "name", &[("name", OVERLONG_NAME), ("answer", "")]),
-                ("/forms/security-keys/register", "missing", &[("name", "Key"), ("answer", "")]),
-                ("/forms/security-keys/register", "malformed", &[("name", "Key"), ("answer", "{}")]),
-                ("/forms/security-keys/authenticate", "missing", &[("answer", "")]),
-                ("/forms/security-keys/authenticate", "malformed", &[("answer", "{}")]),
-                ("/forms/security-keys/rename", "gone", &[("key", "x"), ("name", "Key")]),
-                ("/forms/security-keys/remove", "gone", &[("key", "x")]),
+                ("/forms/passkeys/register", "name", &[("name", OVERLONG_NAME), ("answer", "")]),
+                ("/forms/passkeys/register", "missing", &[("name", "Key"), ("answer", "")]),
+                ("/forms/passkeys/register", "malformed", &[("name", "Key"), ("answer", "{}")]),
+                ("/forms/passkeys/authenticate", "missing", &[("answer", "")]),
+                ("/forms/passkeys/authenticate", "malformed", &[("answer", "{}")]),
+                ("/forms/passkeys/rename", "gone", &[("key", "x"), ("name", "Key")]),
+                ("/forms/passkeys/remove", "gone", &[("key", "x")]),
                 ("/forms/try/security-key/replay", "gone", &[]),
                 ("/forms/try/security-key/phishing", "gone", &[]),
                 ("/forms/try/email/replay", "gone", &[]),
@@ -335,20 +335,20 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/keep/totp", "gone", &[("code", "123456")]),
                 ("/forms/account/keep/hotp", "gone", &[("code", "123456")]),
                 ("/forms/account/keep/security-key", "malformed", &[("answer", "{}")]),
-                ("/forms/clients/ask", "no address", &[]),
-                ("/forms/clients/create", "no account", &[("name", "Shop")]),
-                ("/forms/clients/activate", "no address", &[("key", "x")]),
-                ("/forms/clients/saved", "no address", &[("key", "x"), ("fingerprint", "y")]),
-                ("/forms/clients/rotate", "missing", &[]),
-                ("/forms/clients/rotate", "wrong", &pairs),
-                ("/forms/clients/options", "no address", &[("client", "x"), ("status", "401")]),
-                ("/forms/clients/keep", "no address", &[("client", "x")]),
-                ("/forms/clients/disable", "gone", &[("client", "x")]),
-                ("/forms/clients/disable/send", "no address", &[("client", "x")]),
-                ("/forms/clients/disable/check", "no code", &[("code", "123456")]),
-                ("/forms/clients/disable/resend", "no code", &[]),
-                ("/forms/clients/disable-by-secret", "missing", &[]),
-                ("/forms/clients/disable-by-secret", "wrong", &[("key", "x"), ("secret", "y")]),
+                ("/forms/api-keys/ask", "no address", &[]),
+                ("/forms/api-keys/create", "no account", &[("name", "Shop")]),
+                ("/forms/api-keys/activate", "no address", &[("key", "x")]),
+                ("/forms/api-keys/saved", "no address", &[("key", "x"), ("fingerprint", "y")]),
+                ("/forms/api-keys/rotate", "missing", &[]),
+                ("/forms/api-keys/rotate", "wrong", &pairs),
+                ("/forms/api-keys/options", "no address", &[("id", "x"), ("status", "401")]),
+                ("/forms/api-keys/keep", "no address", &[("id", "x")]),
+                ("/forms/api-keys/disable", "gone", &[("id", "x")]),
+                ("/forms/api-keys/disable/send", "no address", &[("id", "x")]),
+                ("/forms/api-keys/disable/check", "no code", &[("code", "123456")]),
+                ("/forms/api-keys/disable/resend", "no code", &[]),
+                ("/forms/api-keys/disable-by-secret", "missing", &[]),
+                ("/forms/api-keys/disable-by-secret", "wrong", &[("key", "x"), ("secret", "y")]),
                 ("/forms/not-me", "expired", &[("ticket", "x")]),
             ],
         )
@@ -357,7 +357,8 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
 
 /// Checks form errors while an email code is pending, before and after the attempt limit is reached.
 async fn check_pending_codes(app: &TestApp, collector: &mut ErrorCollector) {
-    for (page, address) in [("email-code", "a@example.org"), ("sign-in", "b@example.org"), ("clients", "c@example.org")]
+    for (page, address) in
+        [("email-code", "a@example.org"), ("sign-in", "b@example.org"), ("api-keys", "c@example.org")]
     {
         let mut browser = visitor(app).await;
         let [send, check, resend] = ["send", "check", "resend"].map(|form| format!("/forms/{page}/{form}"));
@@ -439,7 +440,7 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/passkey", "missing", &[("answer", "")]),
                 ("/forms/account/passkey", "malformed", &[("answer", "{}")]),
                 ("/forms/account/remove", "gone", &[("factor", "x")]),
-                ("/forms/account/approval-code", "missing", &[]),
+                ("/forms/account/fingerprint", "missing", &[]),
                 ("/forms/account/console-passkey/verify", "gone", &[("id", "x")]),
                 ("/forms/account/console-passkey/confirm", "gone", &[("id", "x")]),
                 ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),
@@ -461,7 +462,7 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/address/send", "the same", &[("address", ADA)]),
                 ("/forms/account/address/check", "no code", &[("code", "123456")]),
                 ("/forms/account/address/resend", "no code", &[]),
-                ("/forms/security-keys/remove", "gone", &[("key", "00000000000000000000000000")]),
+                ("/forms/passkeys/remove", "gone", &[("key", "00000000000000000000000000")]),
                 ("/forms/hotp/remove", "gone", &[]),
                 ("/forms/step-up/totp", "missing", &[("code", "")]),
                 ("/forms/step-up/totp", "malformed", &[("code", "12345")]),

@@ -1,4 +1,4 @@
-//! The form handlers of `/security-keys`, which register, verify, rename and remove passkeys.
+//! The form handlers of `/passkeys`, which register, verify, rename and remove passkeys.
 
 use postern_core::assurance::OwnerAction;
 use postern_core::factor::passkey::{AuthenticationResponse, KIND, RegistrationResponse};
@@ -12,7 +12,7 @@ use crate::devices::demo_key::DemoKey;
 
 pub(super) const PAGE: Page = Page::PASSKEYS;
 
-#[server(prefix = "/forms", endpoint = "security-keys/register", protocol = HtmlForm<IdentityServices>)]
+#[server(prefix = "/forms", endpoint = "passkeys/register", protocol = HtmlForm<IdentityServices>)]
 pub(super) async fn register(name: Text, answer: SecretText) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Register::state();
@@ -32,7 +32,7 @@ pub(super) async fn register(name: Text, answer: SecretText) -> UiResult {
     Ok(Reply::done(Outcome::KeyAdded, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/authenticate", protocol = HtmlForm<IdentityServices>)]
+#[server(prefix = "/forms", endpoint = "passkeys/authenticate", protocol = HtmlForm<IdentityServices>)]
 pub(super) async fn authenticate(answer: SecretText) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Authenticate::state();
@@ -46,7 +46,7 @@ pub(super) async fn authenticate(answer: SecretText) -> UiResult {
     Ok(Reply::done(Outcome::KeyVerified, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/demo-key", protocol = HtmlForm<IdentityServices>)]
+#[server(prefix = "/forms", endpoint = "passkeys/demo-key", protocol = HtmlForm<IdentityServices>)]
 pub(super) async fn use_demo_key() -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = UseDemoKey::state();
@@ -62,7 +62,7 @@ pub(super) async fn use_demo_key() -> UiResult {
     Ok(Reply::done(Outcome::KeyVerified, PAGE))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/rename", protocol = HtmlForm<IdentityServices>)]
+#[server(prefix = "/forms", endpoint = "passkeys/rename", protocol = HtmlForm<IdentityServices>)]
 pub(super) async fn rename(key: Text, name: Text) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Rename::state();
@@ -76,7 +76,7 @@ pub(super) async fn summarize_rename(me: SignedIn, form: Rename) -> UiResult<Act
     Ok(ActionSummary::rename_factor(&old_name, form.name.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "security-keys/remove", protocol = HtmlForm<IdentityServices>)]
+#[server(prefix = "/forms", endpoint = "passkeys/remove", protocol = HtmlForm<IdentityServices>)]
 pub(super) async fn remove(key: Text) -> UiResult {
     let FactorOwner(visitor) = extract().await?;
     let identity = Remove::state();

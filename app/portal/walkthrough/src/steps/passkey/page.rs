@@ -1,4 +1,4 @@
-//! `/security-keys`: shows the walkthrough's passkey step to anonymous visitors, and lists a signed-in user's passkeys.
+//! `/passkeys`: shows the walkthrough's passkey step to anonymous visitors, and lists a signed-in user's passkeys.
 
 use postern_core::factor::passkey::KIND;
 use postern_core::model::NextAttempt;

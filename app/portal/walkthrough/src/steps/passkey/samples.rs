@@ -1,4 +1,4 @@
-//! Renders the `/security-keys` page with fixture data, for snapshot tests.
+//! Renders the `/passkeys` page with fixture data, for snapshot tests.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -74,7 +74,7 @@ fn account_pages(samples: &mut Samples) {
         let origin = ORIGIN.to_owned();
         let session = session(if used > 0 { 3 } else { 2 });
 
-        samples.add(format!("security-keys-{name}"), PAGE, || {
+        samples.add(format!("passkeys-{name}"), PAGE, || {
             let page = view! { <AccountKeysPage list note next origin overview=Page::OVERVIEW /> };
             layout(steps, session, PAGE, page.into_any())
         });

@@ -1,4 +1,4 @@
-//! The walkthrough's passkey step, which `/security-keys` shows to anonymous visitors.
+//! The walkthrough's passkey step, which `/passkeys` shows to anonymous visitors.
 
 use postern_core::factor::passkey::is_demo_key;
 use postern_sign_in::factors::passkey::{NoScriptNote, ScriptNotes, WithoutPasskey};

@@ -12,7 +12,7 @@ use crate::model::{
     AppPasswordId, EmailAddress, GroupId, IdError, OpenedApplications, Secret, Timestamp, UserId, secret,
 };
 
-/// What the rules of the gate know about an account.
+/// What the rules of forward auth know about an account.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Membership {
     /// The email address, which rules match in full or by its domain.
