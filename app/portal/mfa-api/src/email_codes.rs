@@ -37,50 +37,63 @@ enum SendOutcome {
     Repeated(PendingEmailCode),
 }
 
+/// The email codes of an API key.
+#[derive(Clone, Copy)]
+pub struct EmailCodes<'a> {
+    api: &'a MfaApi,
+    key: &'a AuthenticatedKey,
+}
+
 impl MfaApi {
+    /// Returns the use cases for the email codes of an API key.
+    pub const fn email_codes<'a>(&'a self, key: &'a AuthenticatedKey) -> EmailCodes<'a> {
+        EmailCodes { api: self, key }
+    }
+}
+
+impl<'a> EmailCodes<'a> {
     /// Emails a code for the sign-in `id`, and returns the pending code. Repeating the call within 30 seconds sends
     /// nothing. A later call [sends the same code again](PendingEmailCode::resend), if the code is still usable.
     ///
     /// # Errors
     ///
     /// `EmailNotAllowed`, `UuidInUse`, `MailOutage`, `DailyLimit`, `TooManySends` or `SendTooSoon`.
-    pub async fn send_email_code(
-        &self,
-        authenticated: &AuthenticatedKey,
-        id: &SubjectId,
-        to: &Recipient,
-    ) -> Result<PendingEmailCode> {
-        let outcome = self.try_send(authenticated, id, to).await;
-        let (result, pending) = match authenticated.log_refusal(&KIND, Some(id), outcome)? {
+    pub async fn send(self, id: &SubjectId, to: &Recipient) -> Result<PendingEmailCode> {
+        let outcome = self.try_send(id, to).await;
+        let (result, pending) = match self.key.log_refusal(&KIND, Some(id), outcome)? {
             SendOutcome::Queued(pending) => ("asked", pending),
             SendOutcome::Repeated(pending) => ("repeated", pending),
         };
 
-        authenticated.log(&KIND, Some(id), result, None);
+        self.key.log(&KIND, Some(id), result, None);
         Ok(pending)
     }
 
     /// Stores the code, queues the email and updates the rate limit counters in one transaction. Concurrent duplicate
     /// requests therefore send one email, and a request that fails does not count against any limit.
-    async fn try_send(&self, authenticated: &AuthenticatedKey, id: &SubjectId, to: &Recipient) -> Result<SendOutcome> {
-        let api_key = &authenticated.api_key;
+    async fn try_send(self, id: &SubjectId, to: &Recipient) -> Result<SendOutcome> {
+        let api_key = &self.key.api_key;
         let (service, per_day) = match &api_key.email_permission {
             Some(permission) => (permission.service.as_str(), permission.per_day),
             // In the demo, every API key may send codes, because emails are only displayed and never delivered.
-            None if self.identity.backend.settings.is_demo => ("Demo application", EmailPermission::MAX_PER_DAY),
+            None if self.api.identity.backend.settings.is_demo => ("Demo application", EmailPermission::MAX_PER_DAY),
             None => return Err(MfaApiRefusal::EmailNotAllowed.into()),
         };
 
-        let mut tx = self.identity.backend.begin();
+        let mut tx = self.api.identity.backend.begin();
         let now = tx.now;
-        let limits =
-            self.identity.emails.service_limits(api_key.email_scope(), &to.address, to.network, to.is_known_browser);
+        let limits = self.api.identity.emails.service_limits(
+            api_key.email_scope(),
+            &to.address,
+            to.network,
+            to.is_known_browser,
+        );
         let quota = Quota {
             key: tables::daily_emails(api_key, next_midnight(now)),
             limit: if to.is_known_browser { per_day } else { limit_for_new_browsers(per_day) },
             expires_at: now + 2 * DAY,
         };
-        let slot = authenticated.code_slot(id);
+        let slot = self.code_slot(id);
 
         loop {
             // Two identical requests may race, and the winner may use up a rate limit. The loser should get the
@@ -90,7 +103,7 @@ impl MfaApi {
                 if tx.is_retry() { self.check_limits(api_key, &limits, &quota, now).await } else { Ok(()) };
 
             let usable = slot.get_usable(&mut tx).await?;
-            let number = authenticated.next_email_number(&mut tx, id, &to.address).await?;
+            let number = self.next_email_number(&mut tx, id, &to.address).await?;
             if let Some(recent) = usable.as_ref().filter(|pending| now < pending.resend_at(now)) {
                 return Ok(SendOutcome::Repeated(recent.clone()));
             }
@@ -100,15 +113,15 @@ impl MfaApi {
                 metrics::best_effort("daily limit alert", self.alert_of_daily_limit(api_key, until).await);
             }
             within_limits?;
-            if self.identity.emails.has_outage() {
+            if self.api.identity.emails.has_outage() {
                 return Err(MfaApiRefusal::MailOutage.into());
             }
 
             let (code, pending) = slot.extend_or_replace(&mut tx, usable, &to.address).await?;
-            let request = authenticated.stage_delivery(&mut tx, id, number, &pending)?;
+            let request = self.stage_delivery(&mut tx, id, number, &pending)?;
             let email = i18n::with_language(to.language, || self.render(service, code.expose(), &pending));
-            self.identity.emails.stage_for_service(&mut tx, request, email, &limits)?;
-            authenticated.stage_outbox_entry(&mut tx, &to.address, &OutboxEntry { uuid: *id, code })?;
+            self.api.identity.emails.stage_for_service(&mut tx, request, email, &limits)?;
+            self.key.stage_outbox_entry(&mut tx, &to.address, &OutboxEntry { uuid: *id, code })?;
             tx.count_quota(quota.clone());
 
             if tx.commit().await?.is_done() {
@@ -117,36 +130,36 @@ impl MfaApi {
         }
     }
 
-    fn render(&self, service: &str, code: &str, pending: &PendingEmailCode) -> Email {
+    fn render(self, service: &str, code: &str, pending: &PendingEmailCode) -> Email {
         let ttl = pending.sent_at.until(pending.expires_at);
         let envelope = Envelope { to: pending.address.clone(), created_at: pending.sent_at, ttl, requested_by: None };
-        email::service_code(self.identity.emails.sender(), envelope, service, code)
+        email::service_code(self.api.identity.emails.sender(), envelope, service, code)
     }
 
     async fn check_limits(
-        &self,
+        self,
         api_key: &ApiKeyRecord,
         limits: &ServiceLimits,
         quota: &Quota,
         now: Timestamp,
     ) -> Result<()> {
-        let counter = daily_emails(&self.identity.backend, api_key, now).state(now).await?;
+        let counter = daily_emails(&self.api.identity.backend, api_key, now).state(now).await?;
         quota.count(counter).ok_or(MfaApiRefusal::DailyLimit { until: next_midnight(now) })?;
 
-        Ok(self.identity.emails.check_service_limits(limits, now).await?)
+        Ok(self.api.identity.emails.check_service_limits(limits, now).await?)
     }
 
     /// Emails the API key's owner and the administrators that the key has reached a daily email limit.
     ///
     /// There are two limits: the total, and a lower limit for first-time browsers. Each causes at most one alert a day.
-    async fn alert_of_daily_limit(&self, api_key: &ApiKeyRecord, until: Timestamp) -> Result<(), InternalError> {
+    async fn alert_of_daily_limit(self, api_key: &ApiKeyRecord, until: Timestamp) -> Result<(), InternalError> {
         let Some(EmailPermission { service, per_day }) = &api_key.email_permission else { return Ok(()) };
-        let stops_known_browsers = self.ownership.emails_today(api_key).await? >= *per_day;
+        let stops_known_browsers = self.api.ownership.emails_today(api_key).await? >= *per_day;
         let limit = if stops_known_browsers { *per_day } else { limit_for_new_browsers(*per_day) };
         let marker = tables::daily_limit_alert(api_key, until, limit);
         let alert = ApiKeyAlert::DailyLimit { service, stops_known_browsers, until };
 
-        let tx = self.identity.backend.begin();
+        let tx = self.api.identity.backend.begin();
         let now = tx.now;
         tx.run(async |tx| {
             if tx.get(&marker).await?.is_some() {
@@ -154,35 +167,27 @@ impl MfaApi {
             }
 
             let administrators = tx.get(&accounts::tables::administrators()).await?.unwrap_or_default();
-            self.stage_alert(tx, &api_key.key, alert, &[&api_key.address], &administrators).await?;
+            self.api.stage_alert(tx, &api_key.key, alert, &[&api_key.address], &administrators).await?;
             tx.put(&marker, &now, Some(until))?;
             Ok(())
         })
         .await
     }
-}
 
-/// Returns the daily email limit for browsers that have not signed in before: 80% of `per_day`. An attacker who uses up
-/// this limit still leaves 20% for returning users.
-const fn limit_for_new_browsers(per_day: u32) -> u32 {
-    per_day - per_day / 5
-}
-
-impl AuthenticatedKey {
     /// Consumes a code, and returns the address that it was sent to.
     ///
     /// # Errors
     ///
     /// `Wrong` or `UnknownCode`.
-    pub async fn validate_email_code(&self, id: &SubjectId, code: &Code) -> Result<EmailAddress> {
+    pub async fn validate(self, id: &SubjectId, code: &Code) -> Result<EmailAddress> {
         let slot = self.code_slot(id);
         // Reject unknown IDs first, so that made-up IDs cannot fill the store with attempt counters.
         if slot.get().await?.is_none() {
-            return self.log_refusal(&KIND, Some(id), Err(MfaApiRefusal::UnknownCode.into()));
+            return self.key.log_refusal(&KIND, Some(id), Err(MfaApiRefusal::UnknownCode.into()));
         }
 
         let outcome = slot.consume(code, |_| ()).await.map_err(UseCaseError::from);
-        match self.record_attempt(&KIND, Some(id), outcome).await {
+        match self.key.record_attempt(&KIND, Some(id), outcome).await {
             Err(UseCaseError::Refused(MfaApiRefusal::Shared(Refusal::NoPendingCode | Refusal::CodeVoid { .. }))) => {
                 Err(MfaApiRefusal::UnknownCode.into())
             }
@@ -195,11 +200,11 @@ impl AuthenticatedKey {
     /// # Errors
     ///
     /// `UnknownEmail` if there was none in the last 24 hours.
-    pub async fn email_delivery(&self, id: &SubjectId) -> Result<ServiceDelivery> {
-        let mut delivery = self.backend().get(&self.delivery_key(id)).await?.ok_or(MfaApiRefusal::UnknownEmail)?;
+    pub async fn delivery(self, id: &SubjectId) -> Result<ServiceDelivery> {
+        let mut delivery = self.key.backend().get(&self.delivery_key(id)).await?.ok_or(MfaApiRefusal::UnknownEmail)?;
 
         // During a mail server outage, the mail worker may not have marked the email as expired yet.
-        if delivery.status == DeliveryStatus::Queued && delivery.expires_at <= self.now() {
+        if delivery.status == DeliveryStatus::Queued && delivery.expires_at <= self.key.now() {
             delivery.status = DeliveryStatus::Expired;
         }
         Ok(delivery)
@@ -207,7 +212,7 @@ impl AuthenticatedKey {
 
     /// Returns the sequence number of the next email for the sign-in `id`, starting at 1. Fails with `UuidInUse` if
     /// earlier emails for `id` went to another address.
-    async fn next_email_number(&self, tx: &mut Transaction<'_>, id: &SubjectId, to: &EmailAddress) -> Result<u32> {
+    async fn next_email_number(self, tx: &mut Transaction<'_>, id: &SubjectId, to: &EmailAddress) -> Result<u32> {
         match tx.get(&self.delivery_key(id)).await? {
             None => Ok(1),
             Some(last) if last.recipient_hash == self.recipient_hash(id, to) => Ok(last.number + 1),
@@ -218,7 +223,7 @@ impl AuthenticatedKey {
     /// Records an email's delivery status as `Queued`, as part of the transaction. Returns the IDs that the mail worker
     /// needs to update that status.
     fn stage_delivery(
-        &self,
+        self,
         tx: &mut Transaction<'_>,
         id: &SubjectId,
         number: u32,
@@ -234,21 +239,27 @@ impl AuthenticatedKey {
         };
         tx.put(&self.delivery_key(id), &delivery, Some(delivery.kept_until()))?;
 
-        let scope = self.api_key.email_scope();
-        Ok(ServiceRequest { api_key: self.api_key.id, scope, uuid: *id, number, request_id: current_request_id() })
+        let scope = self.key.api_key.email_scope();
+        Ok(ServiceRequest { api_key: self.key.api_key.id, scope, uuid: *id, number, request_id: current_request_id() })
     }
 
-    fn delivery_key(&self, id: &SubjectId) -> RecordKey<ServiceDelivery> {
-        email::service_delivery(&self.backend().lookup, self.api_key.email_scope(), id)
+    fn delivery_key(self, id: &SubjectId) -> RecordKey<ServiceDelivery> {
+        email::service_delivery(&self.key.backend().lookup, self.key.api_key.email_scope(), id)
     }
 
-    fn recipient_hash(&self, id: &SubjectId, to: &EmailAddress) -> String {
-        self.backend().lookup.name("uuid and address", &format!("{id} {}", to.normalized()))
+    fn recipient_hash(self, id: &SubjectId, to: &EmailAddress) -> String {
+        self.key.backend().lookup.name("uuid and address", &format!("{id} {}", to.normalized()))
     }
 
     /// Returns where the email code for the sign-in `id` is stored.
-    fn code_slot(&self, id: &SubjectId) -> CodeSlot<'_> {
-        let name = format!("{} {} {id}", self.api_key.id, self.code_generation());
-        CodeSlot::of_service(self.backend(), self.api_key.email_scope(), &name)
+    fn code_slot(self, id: &SubjectId) -> CodeSlot<'a> {
+        let name = format!("{} {} {id}", self.key.api_key.id, self.key.code_generation());
+        CodeSlot::of_service(self.key.backend(), self.key.api_key.email_scope(), &name)
     }
+}
+
+/// Returns the daily email limit for browsers that have not signed in before: 80% of `per_day`. An attacker who uses up
+/// this limit still leaves 20% for returning users.
+const fn limit_for_new_browsers(per_day: u32) -> u32 {
+    per_day - per_day / 5
 }

@@ -1,8 +1,9 @@
 //! The MFA API, with which other services verify the second factors of their own users. Each service has an API key and
 //! secret. Its user records are encrypted with keys derived from that secret, so Postern cannot read them on its own.
 //!
-//! [`MfaApi`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields a
-//! [`AuthenticatedKey`], which enrols and verifies its users' factors.
+//! [`MfaApi`] manages API keys, and [`Ownership`] ties them to addresses and accounts. Authentication yields an
+//! [`AuthenticatedKey`], with which a service uses each method: [`EmailCodes`], [`TotpUsers`], [`Passkeys`] and
+//! [`U2fKeys`].
 //!
 //! Every function that uses the store fails if the store is unavailable. The `# Errors` sections omit this case.
 //!
@@ -26,13 +27,13 @@ mod api;
 mod challenge;
 mod email_codes;
 mod error;
-mod factors;
 mod issuing;
 mod log;
 mod login;
 mod outbox;
 mod ownership;
 mod pages;
+mod passkeys;
 mod paths;
 mod portable;
 mod problems;
@@ -42,17 +43,19 @@ mod rotation;
 mod secrets;
 mod service;
 mod tables;
+mod totp;
 mod transfer;
+mod u2f;
 mod user;
 
-pub use email_codes::Recipient;
+pub use email_codes::{EmailCodes, Recipient};
 pub use error::{MfaApiRefusal, Result, UseCaseError};
-pub use factors::{CeremonyParams, CredentialId, RegisteredPasskey, TotpEnrolment};
 pub use issuing::ShownSecret;
 pub use login::{Login, LoginKind, LoginParams};
 pub use ownership::Ownership;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
+pub use passkeys::{CeremonyParams, CredentialId, Passkeys, RegisteredPasskey};
 pub use portable::{
     Export, ImportSummary, PortableApiKey, PortableKeys, PortableTotp, PortableUser, SkippedItem, merge_users,
 };
@@ -61,7 +64,9 @@ pub use recovery::{AddedFactor, AdminRotation, Review};
 pub use rotation::Initiator;
 pub use service::{ApiCredentials, ApiKeySummary, MfaApi, OwnedApiKey};
 pub use tables::OutboxEntry;
+pub use totp::{TotpEnrolment, TotpUsers};
 pub use transfer::Rotation;
+pub use u2f::U2fKeys;
 
 use axum::Router;
 use postern_web::api::ApiRouter;

@@ -17,9 +17,8 @@ use postern_core::model::{PasskeyError, Refusal, SubjectId};
 
 use super::challenge::{Audience, Challenge};
 use super::error::{Result, shared_refusal};
-use super::factors::{CredentialId, is_usable_for};
-use super::records::AuthenticatedKey;
-use super::tables::UserKind::Passkeys;
+use super::passkeys::{CredentialId, Passkeys, is_usable_for};
+use super::tables::UserKind;
 use super::user::ApiKeyUser;
 
 /// Caller-supplied parameters for a WebAuthn authentication.
@@ -85,28 +84,28 @@ struct Claimant<'a> {
     keys: Vec<State>,
 }
 
-impl AuthenticatedKey {
+impl<'a> Passkeys<'a> {
     /// Begins a WebAuthn authentication, without storing anything. If `params` specifies a user, that user's legacy U2F
     /// keys are accepted too.
     ///
     /// # Errors
     ///
     /// `NotEnrolled` if the named user has no key for the relying party.
-    pub async fn begin_login(&self, params: &LoginParams) -> Result<RequestChallengeResponse> {
-        self.log_refusal(&KIND, params.user.as_ref(), self.create_options(params).await)
+    pub async fn begin_login(self, params: &LoginParams) -> Result<RequestChallengeResponse> {
+        self.key.log_refusal(&KIND, params.user.as_ref(), self.create_options(params).await)
     }
 
-    async fn create_options(&self, params: &LoginParams) -> Result<RequestChallengeResponse> {
+    async fn create_options(self, params: &LoginParams) -> Result<RequestChallengeResponse> {
         let LoginParams { rp, user, user_verification } = params;
         let mut keys = Vec::new();
         if let Some(id) = user {
-            keys = self.user(Passkeys, id).await?.passkeys().await?;
+            keys = self.key.user(UserKind::Passkeys, id).await?.passkeys().await?;
             if !keys.iter().any(|key| is_usable_for(key, rp)) {
                 return Err(Refusal::NotEnrolled.into());
             }
         }
 
-        let audience = Audience { authenticated: self, rp, user: user.as_ref() };
+        let audience = Audience { authenticated: self.key, rp, user: user.as_ref() };
         let (_, mut options) = begin_ceremony(audience, &keys, *user_verification)?;
         options.public_key.challenge = Challenge::issue(audience, *user_verification).to_bytes();
         Ok(options)
@@ -121,13 +120,13 @@ impl AuthenticatedKey {
     /// - `NotEnrolled` if the named user has no key.
     /// - `TooManyChallenges` if this passkey has signed in too often.
     pub async fn finish_login(
-        &self,
+        self,
         rp: &RelyingParty,
         kind: &LoginKind,
         user_verification: Requirement,
         response: &AuthenticationResponse,
     ) -> Result<Login> {
-        let audience = Audience { authenticated: self, rp, user: kind.user() };
+        let audience = Audience { authenticated: self.key, rp, user: kind.user() };
         let claimant = self.find_claimant(audience, response).await;
         let id = kind.user().copied().or_else(|| claimant.as_ref().ok().map(|claimant| claimant.id));
 
@@ -140,17 +139,17 @@ impl AuthenticatedKey {
         if kind.user().is_none() && shared_refusal(&outcome) == Some(&Refusal::NotEnrolled) {
             outcome = Err(BadAssertion(PasskeyError::UnknownKey).into());
         }
-        self.record_attempt(&KIND, id.as_ref(), outcome).await
+        self.key.record_attempt(&KIND, id.as_ref(), outcome).await
     }
 
-    async fn find_claimant(&self, audience: Audience<'_>, response: &AuthenticationResponse) -> Result<Claimant<'_>> {
+    async fn find_claimant(self, audience: Audience<'_>, response: &AuthenticationResponse) -> Result<Claimant<'a>> {
         let user = match audience.user {
-            Some(id) => Some(self.user(Passkeys, id).await?),
-            None => self.user_with_credential(&audience.rp.id, response.credential_id()).await?,
+            Some(id) => Some(self.key.user(UserKind::Passkeys, id).await?),
+            None => self.key.user_with_credential(&audience.rp.id, response.credential_id()).await?,
         };
         let user = user.ok_or(Refusal::NotEnrolled)?;
 
-        let loaded = engine::load_uncounted(&user, self.now()).await?;
+        let loaded = engine::load_uncounted(&user, self.key.now()).await?;
         let record = loaded.user(&user)?.unwrap_or_default();
         let keys = usable_credentials(&record)?;
         let subject = record.subject.filter(|_| !keys.is_empty()).ok_or(Refusal::NotEnrolled)?;
@@ -158,7 +157,7 @@ impl AuthenticatedKey {
     }
 
     async fn verify_login(
-        &self,
+        self,
         Claimant { id, user, loaded, keys }: Claimant<'_>,
         audience: Audience<'_>,
         challenge: &[u8],
@@ -175,8 +174,8 @@ impl AuthenticatedKey {
             return Err(BadAssertion(PasskeyError::RegisteredUnverified).into());
         }
 
-        self.consume_challenge(challenge, &user.key, &assertion.credential_id).await?;
-        engine::verify(&user, &KIND, &Submission::Assertion(&assertion), key_attempt.attempt, self.now()).await?;
+        self.key.consume_challenge(challenge, &user.key, &assertion.credential_id).await?;
+        engine::verify(&user, &KIND, &Submission::Assertion(&assertion), key_attempt.attempt, self.key.now()).await?;
         Ok(Login { user: id, is_user_verified: assertion.verified, credential: CredentialId(assertion.credential_id) })
     }
 }

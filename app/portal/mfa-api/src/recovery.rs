@@ -18,8 +18,8 @@ use serde::Serialize;
 use strum::IntoEnumIterator as _;
 
 use super::error::{MfaApiRefusal, Result};
-use super::factors::CredentialId;
 use super::ownership::key_event;
+use super::passkeys::CredentialId;
 use super::records::{AuthenticatedKey, Link, delete_all, ensure_not_target};
 use super::rotation::{Initiator, announce, inherit_settings};
 use super::service::{ApiCredentials, ApiKeySummary, MfaApi};

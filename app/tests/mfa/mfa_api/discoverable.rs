@@ -20,7 +20,11 @@ impl TestApiKey {
         let response = AuthenticationResponse::parse(&response.to_string()).expect("a response");
         let kind = LoginKind::Discoverable { challenge: challenge.0 };
         let authenticated = self.authenticated().await;
-        Ok(authenticated.finish_login(&relying_party(SHOP), &kind, Requirement::Preferred, &response).await?.user)
+        Ok(authenticated
+            .passkeys()
+            .finish_login(&relying_party(SHOP), &kind, Requirement::Preferred, &response)
+            .await?
+            .user)
     }
 
     pub async fn log_in_alone(&self, key: &mut Authenticator) -> Result<SubjectId> {
@@ -88,7 +92,7 @@ async fn passkey_signs_in_only_with_the_api_key_and_site_it_was_registered_for()
     assert_eq!(other.log_in_alone(&mut key).await.passkey_error(), PasskeyError::UnknownKey);
     assert_eq!(shop.log_in_alone(&mut bank_key).await.passkey_error(), PasskeyError::UnknownKey);
 
-    shop.authenticated().await.remove_user(&id).await.done();
+    shop.authenticated().await.passkeys().remove_user(&id).await.done();
     assert_eq!(shop.log_in_alone(&mut key).await.passkey_error(), PasskeyError::UnknownKey);
 }
 

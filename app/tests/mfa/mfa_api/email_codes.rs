@@ -59,7 +59,7 @@ impl TestApiKey {
 
     /// Returns when the code expires.
     async fn request_with(&self, id: SubjectId, to: Recipient) -> Result<Timestamp> {
-        Ok(self.app.portal.mfa_api.send_email_code(&self.authenticated().await, &id, &to).await?.expires_at)
+        Ok(self.app.portal.mfa_api.email_codes(&self.authenticated().await).send(&id, &to).await?.expires_at)
     }
 
     async fn send(&self, to: Recipient) -> Sent {
@@ -75,7 +75,7 @@ impl TestApiKey {
     }
 
     async fn validate(&self, sent: &Sent) -> Result<EmailAddress> {
-        self.authenticated().await.validate_email_code(&sent.id, &code(&sent.code)).await
+        self.app.portal.mfa_api.email_codes(&self.authenticated().await).validate(&sent.id, &code(&sent.code)).await
     }
 
     async fn is_void(&self, sent: &Sent) -> bool {
@@ -470,7 +470,7 @@ async fn retry_after_a_store_failure_sends_exactly_one_email() {
         app.take_emails().await;
 
         app.store.fail_after(calls);
-        let first = app.portal.mfa_api.send_email_code(&authenticated, &id, &user(BYRON, 1)).await;
+        let first = app.portal.mfa_api.email_codes(&authenticated).send(&id, &user(BYRON, 1)).await;
         app.store.set_down(false);
         shop.request_with(id, user(BYRON, 1)).await.done();
 
@@ -490,7 +490,10 @@ async fn uuid_of_an_email_code_cannot_be_reused_for_another_recipient() {
     let sent = shop.send(user(BYRON, 1)).await;
 
     assert_eq!(shop.request_with(sent.id, user("byron+x@example.org", 2)).await.refusal(), MfaApiRefusal::UuidInUse);
-    assert_eq!(other.authenticated().await.email_delivery(&sent.id).await.refusal(), MfaApiRefusal::UnknownEmail);
+    assert_eq!(
+        app.portal.mfa_api.email_codes(&other.authenticated().await).delivery(&sent.id).await.refusal(),
+        MfaApiRefusal::UnknownEmail
+    );
     assert_ne!(other.send_with(sent.id, user(BOB, 1)).await.code, sent.code);
 
     shop.validate(&sent).await.done();
@@ -504,7 +507,9 @@ async fn delivery_status_describes_the_latest_email_and_expires_after_a_day() {
     app.take_emails().await;
     let id = shop.request(user(BYRON, 1)).await.done();
     let first = app.take_email().await.service_request.expect("a request");
-    let status = async || shop.authenticated().await.email_delivery(&id).await.map(|delivery| delivery.status);
+    let status = async || {
+        app.portal.mfa_api.email_codes(&shop.authenticated().await).delivery(&id).await.map(|delivery| delivery.status)
+    };
 
     app.advance(MINUTE);
     shop.request_with(id, user(BYRON, 1)).await.done();

@@ -16,7 +16,7 @@ async fn two_concurrent_passkey_registrations_for_one_new_user_both_succeed() {
 
         join(register(1), register(2)).await;
 
-        assert_eq!(service.authenticated().await.list_keys(&id).await.done().len(), 2);
+        assert_eq!(service.authenticated().await.passkeys().list(&id).await.done().len(), 2);
     }
 }
 
@@ -27,11 +27,11 @@ async fn user_removed_during_api_key_rotation_can_register_again() {
     let id = old.register(SHOP, None, &mut Authenticator::new(1)).await.done();
     old.rotate_without_finishing(&new).await;
 
-    new.authenticated().await.remove_user(&id).await.done();
+    new.authenticated().await.passkeys().remove_user(&id).await.done();
     new.register(SHOP, Some(id), &mut Authenticator::new(2)).await.done();
     old.rotate_to(&new).await.done();
 
-    assert_eq!(new.authenticated().await.list_keys(&id).await.done().len(), 1);
+    assert_eq!(new.authenticated().await.passkeys().list(&id).await.done().len(), 1);
 }
 
 #[tokio::test]

@@ -119,6 +119,7 @@ async fn admin_recovers_user_records_after_a_thief_rotates_a_stolen_api_key() {
     let [added] = &review.methods[..] else { panic!("{review:?}") };
     new.authenticated()
         .await
+        .passkeys()
         .remove_credential(&added.uuid, added.key_handle_hash.as_ref().expect("a hash"))
         .await
         .done();

@@ -95,7 +95,7 @@ async fn retrying_an_api_key_rotation_does_not_restore_a_deleted_user() {
 
         let mut deleted = Vec::new();
         for phone in &phones {
-            if new.authenticated().await.remove_totp(&phone.id).await.is_ok() {
+            if new.authenticated().await.totp().remove(&phone.id).await.is_ok() {
                 deleted.push(phone.id);
             }
         }
@@ -137,7 +137,7 @@ async fn request_in_flight_with_the_old_api_key_cannot_access_users_after_rotati
     old.rotate_to(&new).await.done();
     old.app.advance(MINUTE);
     let code = phones[0].code(old.app.now()).parse().expect("a code");
-    assert_eq!(authenticated.verify_totp(&phones[0].id, &code).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(authenticated.totp().verify(&phones[0].id, &code).await.shared_refusal(), Refusal::NotEnrolled);
     new.verify(&phones[0].id, code.digits()).await.done();
 }
 

@@ -193,7 +193,7 @@ async fn try_verify(pair: &TestApiKey, id: &SubjectId, code: &str) -> Result<()>
         }
         authenticated => authenticated?,
     };
-    authenticated.verify_totp(id, &code.parse().expect("a code")).await
+    authenticated.totp().verify(id, &code.parse().expect("a code")).await
 }
 
 mod slow {

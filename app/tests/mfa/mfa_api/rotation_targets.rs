@@ -307,8 +307,8 @@ async fn user_removed_during_an_api_key_rotation_stays_removed() {
         let (old, new, phones, (id, mut key)) = fixture().await;
         let finished = interrupt_rotation(&old, &new, calls).await;
 
-        new.authenticated().await.remove_totp(&phones[0].id).await.done();
-        new.authenticated().await.remove_user(&id).await.done();
+        new.authenticated().await.totp().remove(&phones[0].id).await.done();
+        new.authenticated().await.passkeys().remove_user(&id).await.done();
         old.rotate_to(&new).await.done();
 
         new.app.advance(MINUTE);
@@ -353,7 +353,7 @@ async fn totp_enrolment_that_succeeds_during_an_api_key_rotation_is_not_lost() {
         old.totp_user().await;
         let authenticated = old.authenticated().await;
 
-        let enrolling = authenticated.begin_totp(postern_core::factor::totp::Setting::default(), None, None);
+        let enrolling = authenticated.totp().begin(postern_core::factor::totp::Setting::default(), None, None);
         let (started, rotated) = tokio::join!(enrolling, old.rotate_to(&new));
 
         rotated.done();

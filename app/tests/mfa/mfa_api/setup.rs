@@ -68,7 +68,7 @@ impl TestApiKey {
     }
 
     pub async fn start_totp(&self) -> TotpEnrolment {
-        self.authenticated().await.begin_totp(Setting::default(), None, Some("Byron")).await.done()
+        self.authenticated().await.totp().begin(Setting::default(), None, Some("Byron")).await.done()
     }
 
     /// Creates a user with a confirmed TOTP enrolment.
@@ -80,17 +80,17 @@ impl TestApiKey {
     }
 
     pub async fn verify(&self, id: &SubjectId, code: &str) -> Result<()> {
-        self.authenticated().await.verify_totp(id, &code.parse().expect("a code")).await
+        self.authenticated().await.totp().verify(id, &code.parse().expect("a code")).await
     }
 
     pub async fn start_registration(&self, origin: &str, id: Option<SubjectId>) -> Result<(SubjectId, Value)> {
-        let enrolment = self.authenticated().await.begin_registration(&user(origin), id).await?;
+        let enrolment = self.authenticated().await.passkeys().begin_registration(&user(origin), id).await?;
         Ok((enrolment.0, serde_json::to_value(enrolment.1).expect("JSON")))
     }
 
     pub async fn submit_registration(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
         let response = RegistrationResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
-        self.authenticated().await.finish_registration(&relying_party(origin), id, &response).await
+        self.authenticated().await.passkeys().finish_registration(&relying_party(origin), id, &response).await
     }
 
     pub async fn register(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Result<SubjectId> {
@@ -104,7 +104,7 @@ impl TestApiKey {
     }
 
     pub async fn request_challenge(&self, params: LoginParams) -> Result<Value> {
-        let options = self.authenticated().await.begin_login(&params).await?;
+        let options = self.authenticated().await.passkeys().begin_login(&params).await?;
         Ok(serde_json::to_value(options).expect("JSON"))
     }
 
@@ -113,6 +113,7 @@ impl TestApiKey {
         let kind = LoginKind::Named { user: *id, challenge: None };
         let authenticated = self.authenticated().await;
         Ok(authenticated
+            .passkeys()
             .finish_login(&relying_party(origin), &kind, Requirement::Preferred, &response)
             .await?
             .credential)

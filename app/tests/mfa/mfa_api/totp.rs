@@ -104,7 +104,7 @@ async fn user_of_another_api_key_is_indistinguishable_from_an_unknown_user() {
     }
 
     assert_eq!(costs[0], costs[1]);
-    assert_eq!(other.authenticated().await.remove_totp(&phone.id).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(other.authenticated().await.totp().remove(&phone.id).await.shared_refusal(), Refusal::NotEnrolled);
 
     service.app.advance(STEP);
     service.verify(&phone.id, &phone.code(service.app.now())).await.done();
@@ -117,7 +117,7 @@ async fn removing_a_totp_user_leaves_none_of_their_data_in_the_store() {
     let phone = service.totp_user().await;
     service.verify(&phone.id, &phone.wrong_code(service.app.now())).await.refusal();
 
-    service.authenticated().await.remove_totp(&phone.id).await.done();
+    service.authenticated().await.totp().remove(&phone.id).await.done();
 
     let code = phone.code(service.app.now());
     assert_eq!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::NotEnrolled);
@@ -132,13 +132,13 @@ async fn issuer_and_label_for_the_otpauth_uri_are_validated() {
     let service = TestApiKey::start().await;
     let authenticated = service.authenticated().await;
 
-    let enrolment = authenticated.begin_totp(Setting::default(), Some("Shop 1"), Some("a b")).await.done();
+    let enrolment = authenticated.totp().begin(Setting::default(), Some("Shop 1"), Some("a b")).await.done();
     assert!(enrolment.provisioning.uri.expose().starts_with("otpauth://totp/Shop%201:a%20b?"), "{enrolment:?}");
 
     for bad in ["", " ", "a\nb", "a:b", "a\u{202e}b", &"x".repeat(129)] {
         for (issuer, label, field) in [(Some(bad), None, RequestField::Issuer), (None, Some(bad), RequestField::Label)]
         {
-            let rejected = authenticated.begin_totp(Setting::default(), issuer, label).await.map(drop);
+            let rejected = authenticated.totp().begin(Setting::default(), issuer, label).await.map(drop);
             assert_eq!(rejected.shared_refusal(), Refusal::BadSetting(field), "{bad:?}");
         }
     }
@@ -151,7 +151,7 @@ async fn default_totp_labels_differ_between_users() {
 
     let mut labels = Vec::new();
     for _ in 0..2 {
-        let enrolment = authenticated.begin_totp(Setting::default(), None, None).await.done();
+        let enrolment = authenticated.totp().begin(Setting::default(), None, None).await.done();
         let (label, _) = enrolment.provisioning.uri.expose().split_once('?').expect("a query");
         labels.push(label.to_owned());
     }
@@ -202,12 +202,12 @@ async fn api_key_can_lift_a_totp_lockout_only_for_its_own_users() {
     let code = phone.code(service.app.now());
     assert!(matches!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::Throttled { .. }));
 
-    let foreign = other.authenticated().await.unlock_totp(&phone.id).await;
+    let foreign = other.authenticated().await.totp().unlock(&phone.id).await;
     assert_eq!(foreign.shared_refusal(), Refusal::NotEnrolled);
     assert!(matches!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::Throttled { .. }));
 
-    service.authenticated().await.unlock_totp(&phone.id).await.done();
-    service.authenticated().await.unlock_totp(&phone.id).await.done();
+    service.authenticated().await.totp().unlock(&phone.id).await.done();
+    service.authenticated().await.totp().unlock(&phone.id).await.done();
     service.verify(&phone.id, &code).await.done();
 }
 
@@ -262,7 +262,7 @@ async fn correct_code_is_not_counted_as_a_failed_attempt_when_the_store_is_full(
     let phone = service.totp_user().await;
     service.app.advance(MINUTE);
     let authenticated = service.authenticated().await;
-    let verify = async |code: String| authenticated.verify_totp(&phone.id, &code.parse().expect("a code")).await;
+    let verify = async |code: String| authenticated.totp().verify(&phone.id, &code.parse().expect("a code")).await;
 
     service.app.store.set_full(true);
     for _ in 0..20 {

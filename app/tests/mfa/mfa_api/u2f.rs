@@ -14,13 +14,13 @@ const APP: &str = "https://shop.example/app-id.json";
 impl TestApiKey {
     async fn start_u2f(&self) -> (SubjectId, Value) {
         let app_id = APP.parse().expect("an app id");
-        let (id, ceremony) = self.authenticated().await.begin_u2f(app_id).await.done();
+        let (id, ceremony) = self.authenticated().await.u2f().begin_registration(app_id).await.done();
         (id, json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
     async fn submit_u2f(&self, id: &SubjectId, response: &Value) -> Result<()> {
         let response = RawRegisterResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
-        self.authenticated().await.finish_u2f(id, &response).await.map(drop)
+        self.authenticated().await.u2f().finish_registration(id, &response).await.map(drop)
     }
 
     pub async fn u2f_user(&self, token: &mut U2fToken) -> SubjectId {
@@ -30,13 +30,13 @@ impl TestApiKey {
     }
 
     async fn start_sign(&self, id: &SubjectId) -> Result<Value> {
-        let (_, ceremony) = self.authenticated().await.begin_u2f_sign(id).await?;
+        let (_, ceremony) = self.authenticated().await.u2f().begin_sign(id).await?;
         Ok(json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
     async fn submit_sign(&self, id: &SubjectId, response: &Value) -> Result<()> {
         let response = RawSignResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
-        self.authenticated().await.finish_u2f_sign(id, &response).await
+        self.authenticated().await.u2f().finish_sign(id, &response).await
     }
 }
 
@@ -103,7 +103,7 @@ async fn removing_u2f_user_also_removes_their_webauthn_keys() {
     service.register(SHOP, Some(id), &mut key).await.done();
     service.log_in(SHOP, &id, &mut key).await.done();
 
-    service.authenticated().await.remove_u2f(&id).await.done();
+    service.authenticated().await.u2f().remove(&id).await.done();
 
     assert_eq!(service.start_sign(&id).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
@@ -120,7 +120,7 @@ async fn user_without_a_u2f_key_gets_a_not_enrolled_error() {
 
     for (service, id) in [(&service, &webauthn), (&other, &u2f), (&other, &webauthn)] {
         assert_eq!(service.start_sign(id).await.shared_refusal(), Refusal::NotEnrolled);
-        let removed = service.authenticated().await.remove_u2f(id).await;
+        let removed = service.authenticated().await.u2f().remove(id).await;
         assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
     }
     service.start_sign(&u2f).await.done();

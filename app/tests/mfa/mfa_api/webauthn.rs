@@ -81,19 +81,19 @@ async fn removing_the_last_passkey_deletes_the_user() {
     let hash = service.log_in(SHOP, &id, &mut first_key).await.done().hash();
     let authenticated = service.authenticated().await;
 
-    assert_eq!(authenticated.remove_credential(&id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
-    authenticated.remove_credential(&id, &hash).await.done();
-    assert_eq!(authenticated.remove_credential(&id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(authenticated.passkeys().remove_credential(&id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
+    authenticated.passkeys().remove_credential(&id, &hash).await.done();
+    assert_eq!(authenticated.passkeys().remove_credential(&id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
 
     service.register(SHOP, Some(id), &mut first_key).await.done();
-    authenticated.remove_credential(&id, &hash).await.done();
+    authenticated.passkeys().remove_credential(&id, &hash).await.done();
     let last = service.log_in(SHOP, &id, &mut second_key).await.done().hash();
-    authenticated.remove_credential(&id, &last).await.done();
+    authenticated.passkeys().remove_credential(&id, &last).await.done();
     assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.usage().await.1, 0);
 
     service.register(SHOP, None, &mut second_key).await.done();
-    authenticated.remove_user(&id).await.done();
+    authenticated.passkeys().remove_user(&id).await.done();
 }
 
 /// A second security key may be registered between the removal's read and its write.
@@ -115,7 +115,7 @@ async fn removing_a_users_last_passkey_does_not_delete_one_that_is_being_registe
             for _ in 0..seed {
                 yield_now().await;
             }
-            authenticated.remove_credential(&id, &hash).await
+            authenticated.passkeys().remove_credential(&id, &hash).await
         };
         let (removed, registered) = join(removal, service.submit_registration(SHOP, &id, &response)).await;
         removed.done();
@@ -142,9 +142,9 @@ async fn assert_removal_result_matches_state(is_single_key: bool) {
         let before = app.store.calls();
         app.store.fail_after(calls);
         let removed = if is_single_key {
-            authenticated.remove_credential(&id, &hash).await
+            authenticated.passkeys().remove_credential(&id, &hash).await
         } else {
-            authenticated.remove_user(&id).await
+            authenticated.passkeys().remove_user(&id).await
         };
         let ran_without_failure = app.store.calls() - before <= calls;
         app.store.set_down(false);
@@ -176,7 +176,7 @@ async fn user_of_other_api_key_is_not_found() {
         // User IDs are scoped to the API key, so this creates a separate user.
         other.start_registration(SHOP, Some(id)).await.done();
         assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
-        other.authenticated().await.remove_user(&id).await.done();
+        other.authenticated().await.passkeys().remove_user(&id).await.done();
     }
 
     service.log_in(SHOP, &id, &mut key).await.done();
@@ -192,7 +192,7 @@ async fn user_who_never_finishes_registering_a_passkey_expires_after_a_day() {
     service.start_registration(SHOP, Some(id)).await.done();
 
     service.app.advance(MINUTE * 60 * 24);
-    let removed = service.authenticated().await.remove_keys(&id).await;
+    let removed = service.authenticated().await.passkeys().remove_all(&id).await;
 
     assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
 }
@@ -221,7 +221,7 @@ async fn webauthn_registration_options_include_the_callers_resident_key_preferen
             ..user(SHOP)
         };
 
-        let enrolment = service.authenticated().await.begin_registration(&user, None).await.done();
+        let enrolment = service.authenticated().await.passkeys().begin_registration(&user, None).await.done();
 
         let options = serde_json::to_value(enrolment.1).expect("JSON");
         assert_eq!(options["publicKey"]["authenticatorSelection"]["residentKey"], expected);
@@ -234,7 +234,7 @@ async fn registration_rejects_a_passkey_that_does_not_meet_the_callers_requireme
     let service = TestApiKey::start().await;
     let params = CeremonyParams { selection: AuthenticatorSelection::PASSKEY, ..user(SHOP) };
     let register = async |verifies_user, is_discoverable: bool| {
-        let (id, options) = service.authenticated().await.begin_registration(&params, None).await.done();
+        let (id, options) = service.authenticated().await.passkeys().begin_registration(&params, None).await.done();
         let mut response =
             Authenticator { verifies_user, ..Authenticator::new(1) }.create(&json!(options), SHOP, |_| {});
         response["clientExtensionResults"] = json!({ "credProps": { "rk": is_discoverable } });

@@ -143,12 +143,12 @@ async fn create_users(mfa_api: MfaApi, service: &Service, count: usize) -> Vec<U
         async move {
             // With six digits and this many users, a used code would now and then equal that of a later time step.
             let setting = Setting { digits: 8, ..Setting::default() };
-            let enrolment = authenticated.begin_totp(setting, None, None).await.expect("a user");
+            let enrolment = authenticated.totp().begin(setting, None, None).await.expect("a user");
             let phone = Phone::scan(enrolment.provisioning.uri.expose());
             let used_code = (number.is_multiple_of(USED_CODE_INTERVAL)).then(|| phone.code_at(unix_time()));
             if let Some(used_code) = &used_code {
                 let code = used_code.parse().expect("a code");
-                authenticated.verify_totp(&enrolment.id, &code).await.expect("it passes");
+                authenticated.totp().verify(&enrolment.id, &code).await.expect("it passes");
             }
             User { id: enrolment.id, phone, used_code }
         }

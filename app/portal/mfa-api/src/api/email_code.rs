@@ -104,7 +104,7 @@ async fn send(
         is_known_browser: body.known_browser.unwrap_or_default(),
     };
 
-    let pending = mfa_api.send_email_code(&authenticated, &id, &recipient).await?;
+    let pending = mfa_api.email_codes(&authenticated).send(&id, &recipient).await?;
     Ok(Json(ClientEmailCode { uuid: id.to_string(), digits: pending.digits, expires_at: pending.expires_at.rfc3339() }))
 }
 
@@ -148,12 +148,13 @@ struct ValidEmailCode {
     ),
 )]
 async fn validate(
+    State(mfa_api): State<MfaApi>,
     authenticated: AuthenticatedKey,
     Path(path): Path<CodePath>,
     Json(body): Json<Code>,
 ) -> ApiResult<Json<ValidEmailCode>> {
     let id = path.uuid.parse().map_err(|_| MfaApiRefusal::UnknownCode)?;
-    let address = authenticated.validate_email_code(&id, &body.parse(&authenticated, &KIND, &id)?).await?;
+    let address = mfa_api.email_codes(&authenticated).validate(&id, &body.parse(&authenticated, &KIND, &id)?).await?;
 
     let Valid { message, status } = VALID;
     Ok(Json(ValidEmailCode { message, status, email: address.to_punycode() }))
@@ -188,9 +189,13 @@ struct ClientEmailDelivery {
         ErrorResponses<(MfaApiRoute, EmailDeliveryQuery)>,
     ),
 )]
-async fn delivery(authenticated: AuthenticatedKey, Path(path): Path<CodePath>) -> ApiResult<Json<ClientEmailDelivery>> {
+async fn delivery(
+    State(mfa_api): State<MfaApi>,
+    authenticated: AuthenticatedKey,
+    Path(path): Path<CodePath>,
+) -> ApiResult<Json<ClientEmailDelivery>> {
     let id = path.uuid.parse().map_err(|_| MfaApiRefusal::UnknownEmail)?;
-    let ServiceDelivery { status, smtp_status, .. } = authenticated.email_delivery(&id).await?;
+    let ServiceDelivery { status, smtp_status, .. } = mfa_api.email_codes(&authenticated).delivery(&id).await?;
     Ok(Json(ClientEmailDelivery { delivery: status, smtp_status }))
 }
 

@@ -7,10 +7,10 @@ use postern_sign_in::factors::oath::api::{Algorithm, reject_secret};
 use postern_web::api::prelude::*;
 
 use super::shared::{Code, UserPath, VALID, Valid, user_id};
-use crate::factors::TotpEnrolment;
 use crate::problems::{self, CodeVerdict, MfaApiAttempt, MfaApiRoute};
 use crate::records::AuthenticatedKey;
 use crate::service::MfaApi;
+use crate::totp::TotpEnrolment;
 
 const TAG: Tag = Tag {
     name: "TOTP for services",
@@ -109,7 +109,7 @@ async fn begin(
     reject_secret(secret)?;
     let setting = Setting::validate_with(algorithm.as_deref(), digits, (RequestField::Period, period))?;
     let TotpEnrolment { id, provisioning } =
-        authenticated.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
+        authenticated.totp().begin(setting, issuer.as_deref(), label.as_deref()).await?;
     let png = BASE64.encode(provisioning.qr_png().expose());
     Ok(Json(ClientTotp {
         uuid: id.to_string(),
@@ -142,7 +142,7 @@ async fn validate(
     Json(body): Json<Code>,
 ) -> ApiResult<Json<Valid>> {
     let id = user_id(&path.uuid)?;
-    let verified = async { authenticated.verify_totp(&id, &body.parse(&authenticated, &KIND, &id)?).await };
+    let verified = async { authenticated.totp().verify(&id, &body.parse(&authenticated, &KIND, &id)?).await };
     verified.await.map_err(Problem::from).map_err(|problem| {
         if authenticated.api_key.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
     })?;
@@ -182,7 +182,7 @@ struct ClientWait {
     responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<MfaApiRoute>),
 )]
 async fn waiting(authenticated: AuthenticatedKey) -> ApiResult<Json<Waiting>> {
-    let users = authenticated.throttled_users().await?.into_iter().map(|(id, state)| ClientWait {
+    let users = authenticated.totp().throttled_users().await?.into_iter().map(|(id, state)| ClientWait {
         uuid: id.to_string(),
         wrong_codes: state.count,
         waits_until: state.not_before.rfc3339(),
@@ -202,7 +202,7 @@ async fn waiting(authenticated: AuthenticatedKey) -> ApiResult<Json<Waiting>> {
     responses((status = NO_CONTENT, description = "The count is reset."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
 async fn unlock(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
-    authenticated.unlock_totp(&user_id(&path.uuid)?).await?;
+    authenticated.totp().unlock(&user_id(&path.uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -218,6 +218,6 @@ async fn unlock(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> 
     responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
 async fn remove(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
-    authenticated.remove_totp(&user_id(&path.uuid)?).await?;
+    authenticated.totp().remove(&user_id(&path.uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

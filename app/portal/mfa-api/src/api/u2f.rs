@@ -81,7 +81,7 @@ async fn begin(
 ) -> ApiResult<Json<U2fChallenge>> {
     let app_id =
         app_id.parse::<AppId>().map_err(|error| Problem::new(problem_kind::BAD_SETTING, format!("{error}.")))?;
-    let (id, ceremony) = authenticated.begin_u2f(app_id).await?;
+    let (id, ceremony) = authenticated.u2f().begin_registration(app_id).await?;
     let challenge = RegisterRequest {
         version: VERSION,
         app_id: ceremony.app_id.as_str().to_owned(),
@@ -111,7 +111,7 @@ async fn finish(
     Path(path): Path<UserPath>,
     Json(U2fRegistration { sign_result }): Json<U2fRegistration>,
 ) -> ApiResult<StatusCode> {
-    authenticated.finish_u2f(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
+    authenticated.u2f().finish_registration(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -147,7 +147,7 @@ struct SignRequest {
 )]
 async fn begin_auth(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<Json<SignRequest>> {
     let id = user_id(&path.uuid)?;
-    let (key_handle, ceremony) = authenticated.begin_u2f_sign(&id).await?;
+    let (key_handle, ceremony) = authenticated.u2f().begin_sign(&id).await?;
     Ok(Json(SignRequest {
         uuid: id.to_string(),
         version: VERSION,
@@ -177,7 +177,7 @@ async fn finish_auth(
     Path(path): Path<UserPath>,
     Json(U2fSignature { sign_result }): Json<U2fSignature>,
 ) -> ApiResult<Json<Valid>> {
-    authenticated.finish_u2f_sign(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
+    authenticated.u2f().finish_sign(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(Json(VALID))
 }
 
@@ -193,7 +193,7 @@ async fn finish_auth(
     responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]
 async fn remove(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> ApiResult<StatusCode> {
-    authenticated.remove_u2f(&user_id(&path.uuid)?).await?;
+    authenticated.u2f().remove(&user_id(&path.uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

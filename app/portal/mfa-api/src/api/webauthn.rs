@@ -12,8 +12,8 @@ use super::webauthn_params::{
     ClientRegistrationParams, ClientRegistrationResponse, FinishLogin, FinishRegistration, OptionalUserHeader,
     ResidentKeyHeader, UserHeader, UserVerificationHeader, user_header,
 };
-use crate::factors::{CredentialId, RegisteredPasskey};
 use crate::login::LoginParams;
+use crate::passkeys::{CredentialId, RegisteredPasskey};
 use crate::problems::MfaApiRoute;
 use crate::records::AuthenticatedKey;
 use crate::service::MfaApi;
@@ -68,7 +68,7 @@ async fn begin_registration(
     authenticated: AuthenticatedKey,
     BeginRegistration(params, id): BeginRegistration,
 ) -> ApiResult<Json<impl Serialize>> {
-    let (uuid, options) = authenticated.begin_registration(&params, id).await?;
+    let (uuid, options) = authenticated.passkeys().begin_registration(&params, id).await?;
     Ok(Json(WithUuid { uuid, options }))
 }
 
@@ -99,7 +99,7 @@ async fn finish_registration(
     authenticated: AuthenticatedKey,
     FinishRegistration { rp, user, credential }: FinishRegistration,
 ) -> ApiResult<Json<ClientKey>> {
-    let key = authenticated.finish_registration(&rp, &user, &credential).await?;
+    let key = authenticated.passkeys().finish_registration(&rp, &user, &credential).await?;
     Ok(Json(ClientKey { key_handle_hash: key.hash() }))
 }
 
@@ -124,7 +124,7 @@ async fn finish_registration(
     ),
 )]
 async fn begin_login(authenticated: AuthenticatedKey, params: LoginParams) -> ApiResult<impl IntoResponse> {
-    Ok(Json(authenticated.begin_login(&params).await?))
+    Ok(Json(authenticated.passkeys().begin_login(&params).await?))
 }
 
 /// The passkey that signed the assertion.
@@ -166,7 +166,7 @@ async fn finish_login(
     authenticated: AuthenticatedKey,
     FinishLogin { rp, kind, user_verification, credential }: FinishLogin,
 ) -> ApiResult<Json<ClientKeyPassed>> {
-    let login = authenticated.finish_login(&rp, &kind, user_verification, &credential).await?;
+    let login = authenticated.passkeys().finish_login(&rp, &kind, user_verification, &credential).await?;
 
     Ok(Json(ClientKeyPassed {
         user_uuid: login.user.to_string(),
@@ -243,7 +243,7 @@ impl From<RegisteredPasskey> for ClientCredential {
     ),
 )]
 async fn list_credentials(authenticated: AuthenticatedKey, headers: HeaderMap) -> ApiResult<Json<ClientCredentials>> {
-    let keys = authenticated.list_keys(&user_id(&user_header(&headers)?)?).await?;
+    let keys = authenticated.passkeys().list(&user_id(&user_header(&headers)?)?).await?;
     Ok(Json(ClientCredentials { credentials: keys.into_iter().map(Into::into).collect() }))
 }
 
@@ -260,7 +260,7 @@ async fn list_credentials(authenticated: AuthenticatedKey, headers: HeaderMap) -
 )]
 async fn remove_user(authenticated: AuthenticatedKey, headers: HeaderMap) -> ApiResult<StatusCode> {
     if let Ok(id) = user_header(&headers)?.parse() {
-        authenticated.remove_user(&id).await?;
+        authenticated.passkeys().remove_user(&id).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
@@ -285,7 +285,7 @@ async fn remove_credential(
     headers: HeaderMap,
     Path(hash): Path<String>,
 ) -> ApiResult<StatusCode> {
-    authenticated.remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;
+    authenticated.passkeys().remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

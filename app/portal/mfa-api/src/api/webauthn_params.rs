@@ -16,8 +16,8 @@ use postern_sign_in::factors::passkey::schemas::{AuthenticationResponseJSON, Reg
 use postern_web::api::prelude::*;
 
 use super::shared::{not_a_uuid, user_id, uuid};
-use crate::factors::CeremonyParams;
 use crate::login::{LoginKind, LoginParams};
+use crate::passkeys::CeremonyParams;
 
 /// Maximum length of a parameter, in characters.
 const MAX_CHARS: usize = 255;
