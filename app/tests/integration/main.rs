@@ -6,14 +6,13 @@ mod account;
 mod admin;
 mod architecture;
 mod backup;
-mod directory;
 #[path = "../harness/mod.rs"]
 mod harness;
 mod i18n;
 mod identity;
+mod organisation;
 #[cfg(debug_assertions)]
 mod pages;
-mod sso;
 mod state_machine;
 mod web;
 mod wrong_clock;

@@ -3,14 +3,12 @@
 mod cluster;
 mod cluster_loss;
 mod crash;
-mod directory;
-mod directory_commands;
 mod flood;
 mod guides;
 mod interop;
 mod make;
+mod organisation;
 mod postfix;
-mod radius;
 mod resharding;
 mod sentinel;
 mod syncs;

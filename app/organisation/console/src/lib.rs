@@ -5,7 +5,7 @@
 //!
 //! May use `postern-management` and the crates below it.
 //!
-//! Tests are beside the code, and in `server/tests/http/console` and `end2end/tests/console`.
+//! Tests are beside the code, and in `server/tests/http/organisation/console` and `end2end/tests/console`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

@@ -18,7 +18,7 @@
 //! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in`, `postern-sso`, `postern-self-service`,
 //! `postern-admin`, `postern-backup`, `postern-mfa-api` and `postern-walkthrough`.
 //!
-//! Tests are beside the code, and in `app/tests/mfa/demo`, `server/tests/http/demo` and `end2end/tests/demo`.
+//! Tests are beside the code, and in `app/tests/mfa/organisation`, `server/tests/http/demo` and `end2end/tests/demo`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

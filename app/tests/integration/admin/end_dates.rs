@@ -7,10 +7,10 @@ use postern_identity::Settings;
 use postern_identity::admission::Invitee;
 use postern_identity::people::LifecycleState;
 
-use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, DECADE, HOUR, MILLISECOND, MINUTE, email_account, invitation_token};
 use crate::harness::oidc::{Client, deliver_logouts, has_access, register};
 use crate::harness::{ADA, ResultExt, TestApp, address, sign_in_admin};
+use crate::organisation::management::roles::with_scopes;
 
 const NOTES: Client = Client { id: "notes", level: 1, who: None };
 

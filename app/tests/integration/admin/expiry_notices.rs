@@ -9,7 +9,7 @@ use postern_sso::forward_auth::AppPasswordRequest;
 use crate::harness::accounts::{BOB, email_account};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
-use crate::sso::app_passwords::{CALENDAR, WIKI, send};
+use crate::organisation::sso::app_passwords::{CALENDAR, WIKI, send};
 
 const DAY: Duration = Duration::from_hours(24);
 

@@ -11,10 +11,10 @@ use postern_identity::people::LifecycleState;
 use postern_management::Management;
 use postern_testing::{Authenticator, MemoryStore};
 
-use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, link_token_sent_to, report, with_totp};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
+use crate::organisation::management::roles::with_scopes;
 
 const GRACE: &str = "grace@example.org";
 const PERSONNEL: &[Permission] = &[Permission::SupportAccounts, Permission::ManageAccounts];

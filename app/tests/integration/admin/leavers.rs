@@ -6,7 +6,7 @@ use postern_identity::Settings;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, totp, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
-use crate::sso::app_passwords::{CALENDAR, WIKI, send};
+use crate::organisation::sso::app_passwords::{CALENDAR, WIKI, send};
 
 #[tokio::test]
 async fn disabling_ends_all_access_on_every_instance_and_enabling_revives_none() {

@@ -7,8 +7,8 @@ use postern_identity::admission::Invitee;
 use postern_identity::audit::{Action, Actor};
 use serde_json::json;
 
-use super::applications::setup::{add, change_wiki};
 use crate::harness::{ADA, ResultExt as _, TestApp};
+use crate::organisation::management::applications::setup::{add, change_wiki};
 
 fn at(text: &str) -> Timestamp {
     text.parse().expect("a time")

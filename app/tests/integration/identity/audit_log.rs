@@ -13,7 +13,7 @@ use postern_testing::MemoryStore;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, totp, with_totp};
 use crate::harness::restore::{Backup, back_up, restore_over};
 use crate::harness::{ADA, Interleaved, Options, ResultExt, TestApp, after};
-use crate::sso::app_passwords::{CALENDAR, WIKI, send};
+use crate::organisation::sso::app_passwords::{CALENDAR, WIKI, send};
 
 fn about(account: &str) -> AuditQuery {
     AuditQuery { account: Some(account.to_owned()), ..AuditQuery::default() }

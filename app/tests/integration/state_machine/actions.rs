@@ -16,7 +16,7 @@ use super::model::{BOARD, CLIENTS, Credential, Device, Grant, Model, PAYROLL, St
 use crate::harness::accounts::{HOUR, STEP_UP_WINDOW, plain_codes};
 use crate::harness::oidc::{Client, accepted, has_access, reported_level};
 use crate::harness::{ORIGIN, Phone, ResultExt, Token, Visitor, code};
-use crate::sso::app_passwords::CALENDAR;
+use crate::organisation::sso::app_passwords::CALENDAR;
 
 impl Model {
     pub async fn sign_in(&mut self, actor: Actor, address: &str, trust: bool, index: Option<Index>) -> Option<()> {

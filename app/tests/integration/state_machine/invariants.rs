@@ -8,7 +8,7 @@ use super::event::{Actor, Threat};
 use super::model::{ACCOMPLICE, Grant, Model, Status};
 use crate::harness::ResultExt;
 use crate::harness::oidc::{accepted, deliver_logouts, has_access};
-use crate::sso::app_passwords::{WIKI, send};
+use crate::organisation::sso::app_passwords::{WIKI, send};
 
 impl Model {
     /// Checks that revoked grants are refused, even before the indexer has removed them, and that logouts follow. Must

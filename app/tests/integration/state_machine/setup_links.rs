@@ -7,10 +7,10 @@ use postern_testing::Authenticator;
 
 use super::event::SetupEvent;
 use super::model::Model;
-use crate::admin::setup_link::LINK_LIFETIME;
 use crate::harness::ResultExt;
 use crate::harness::accounts::{MILLISECOND, link_token_in};
 use crate::harness::oidc::accepted;
+use crate::organisation::management::setup_link::LINK_LIFETIME;
 
 /// The seeds of the passkeys with which links are used.
 const ADMINS_KEY: u8 = 97;

@@ -9,8 +9,10 @@ use testkit::service::Service;
 use testkit::wait::until;
 use tokio::signal::unix::{SignalKind, signal};
 
-use crate::sso::forward_auth::app_passwords::{create, read_password};
-use crate::sso::forward_auth::flow::{ProxyFamily, assert_allowed, auth_request, navigate, open, portal_path, send};
+use crate::organisation::sso::forward_auth::app_passwords::{create, read_password};
+use crate::organisation::sso::forward_auth::flow::{
+    ProxyFamily, assert_allowed, auth_request, navigate, open, portal_path, send,
+};
 use crate::vault::api::{BLOB, HASH, VaultClient};
 
 const WIKI: &str = "https://wiki.example.org/";

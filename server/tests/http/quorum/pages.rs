@@ -10,7 +10,7 @@ use testkit::wait::within;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use crate::admin::roles::sign_in_admin;
+use crate::organisation::admin_api::roles::sign_in_admin;
 use crate::quorum::api::{KEY, URI, age_encrypt, expected_totp, phone_with};
 
 /// Splits the test secret on `/quorum/split` and returns the shares.

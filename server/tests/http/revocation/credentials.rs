@@ -15,10 +15,10 @@ use testkit::radius::{RadiusClient, Verdict};
 use testkit::service::Service;
 use testkit::visit::enrol_totp;
 
-use crate::admin::roles::{call, create_token, sign_in_admin_with_key};
-use crate::sso::forward_auth::app_passwords;
-use crate::sso::forward_auth::flow::{self, ProxyFamily, auth_request, portal_path, send};
-use crate::sso::oidc::client::{ALL_SCOPES, Client, HOUR, Tokens, settings};
+use crate::organisation::admin_api::roles::{call, create_token, sign_in_admin_with_key};
+use crate::organisation::sso::forward_auth::app_passwords;
+use crate::organisation::sso::forward_auth::flow::{self, ProxyFamily, auth_request, portal_path, send};
+use crate::organisation::sso::oidc::client::{ALL_SCOPES, Client, HOUR, Tokens, settings};
 
 const WIKI: &str = "https://wiki.example.org/";
 /// In the domain that shares its gate cookie.

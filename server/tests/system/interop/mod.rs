@@ -3,12 +3,12 @@
 
 mod acme;
 mod bucket;
-mod gate;
-mod gate_app_passwords;
-mod gate_domains;
-mod gate_paths;
-mod gate_smuggling;
-mod gate_traffic;
+mod forward_auth;
+mod forward_auth_app_passwords;
+mod forward_auth_domains;
+mod forward_auth_paths;
+mod forward_auth_smuggling;
+mod forward_auth_traffic;
 mod nginx_proxy_manager;
 mod open2fa;
 mod redis_servers;

@@ -4,10 +4,10 @@ use std::net::SocketAddr;
 
 use testkit::redis::free_port;
 
-use crate::interop::gate::{
+use crate::interop::forward_auth::{
     ADA, DEBIAN_NGINX, Proxy, SPOOFED_IDENTITY, application, deploy_file, nginx_command, nginx_config, portal, sign_in,
 };
-use crate::interop::gate_smuggling::check_smuggling;
+use crate::interop::forward_auth_smuggling::check_smuggling;
 
 const GUIDE: &str = include_str!("../../../../docs/administer/forward-auth.md");
 

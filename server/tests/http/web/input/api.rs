@@ -12,7 +12,7 @@ use testkit::openapi::OpenApi;
 use testkit::phone::Phone;
 use testkit::portal::with_unknown_ids;
 
-use crate::admin::roles::{create_token, sign_in_admin};
+use crate::organisation::admin_api::roles::{create_token, sign_in_admin};
 use crate::vault::api::oversized_len;
 use crate::web::input::invalid::enrolled_visitor;
 

@@ -14,8 +14,8 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::visit::{begin_totp, enrol_totp, request_email_code, verify_address, visitor};
 
-use crate::admin::roles::{register_application, sign_in_admin};
 use crate::mfa_api::page::{activate_new_key, verified_visitor};
+use crate::organisation::admin_api::roles::{register_application, sign_in_admin};
 
 const OWNER: &str = "owner@example.org";
 

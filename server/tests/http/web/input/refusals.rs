@@ -13,10 +13,10 @@ use testkit::browser::Browser;
 use testkit::phone::Phone;
 use testkit::visit::{enrol_totp, visitor};
 
-use crate::admin::roles::{REDIRECT_URI, application_fields, register_application, sign_in_admin};
-use crate::console::api_keys::create_key;
+use crate::organisation::admin_api::roles::{REDIRECT_URI, application_fields, register_application, sign_in_admin};
+use crate::organisation::console::api_keys::create_key;
+use crate::organisation::sso::oidc::client::{declare, settings};
 use crate::sign_in::step_up::add_key;
-use crate::sso::oidc::client::{declare, settings};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
@@ -128,7 +128,7 @@ async fn check_setup(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
     let mut browser = app.browser();
-    browser.open(&crate::console::setup::issue_link(&app).await).await;
+    browser.open(&crate::organisation::console::setup::issue_link(&app).await).await;
     browser.post_form("/forms/setup/details", &[("display_name", "Ada"), ("address", ADA)]).await;
     let rows: [Row<'_>; 6] = [
         ("/forms/setup/details", "no name", &[("address", ADA)]),

@@ -1,3 +1,0 @@
-//! The demo.
-
-mod sample_company;

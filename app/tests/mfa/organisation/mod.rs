@@ -1,0 +1,3 @@
+//! The organisation's part of the demo.
+
+mod sample_company;

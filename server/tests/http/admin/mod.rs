@@ -1,7 +1,0 @@
-//! The admin API.
-
-mod applications;
-mod directory;
-mod problems;
-pub mod roles;
-mod status;

@@ -1,0 +1,6 @@
+//! The admin API.
+
+mod applications;
+mod directory;
+mod problems;
+pub mod roles;

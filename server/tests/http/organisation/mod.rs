@@ -1,0 +1,6 @@
+//! The pages and APIs of the crates in `app/organisation`.
+
+pub mod admin_api;
+pub mod console;
+pub mod sample_company;
+pub mod sso;
