@@ -9,7 +9,7 @@ SHELL := bash
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 .PHONY: help run watch run-redis dev-https test test-slow test-all lint format build rust playwright api-fuzz mutants
-.PHONY: use-cases store-suite pgo-profile check-macos book pictures test-extended test-interop
+.PHONY: use-cases small-build store-suite pgo-profile check-macos book pictures test-extended test-interop
 .PHONY: test-browsers test-deploy test-partitions test-cloud release image dev-up dev-down staging-up bench bench-scale
 .PHONY: qr-library vault-libraries age-library quorum-library icons
 
@@ -32,6 +32,9 @@ NOT_SLOW := --format terse --skip $(SLOW) --skip $(REDIS_COPIES)
 SYSTEM_RUNNER = $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
 SYSTEM_TESTS = cargo $(SYSTEM_RUNNER) --locked --workspace --no-fail-fast --test system -- $(SKIPPED:%=--skip %::)
 DEBUG_BINARY := POSTERN_BIN='$(TARGET)/debug/postern'
+# The small build is the one without the Cargo feature `organisation`.
+SMALL := --manifest-path server/Cargo.toml --no-default-features
+SMALL_BINARY := $(TARGET)/debug/postern-small
 # The fuzzer runs while the system tests wait for failovers and timeouts.
 FUZZ_LOG := $(TARGET)/fuzz.log
 # Samba needs root. OpenVPN also needs a tunnel device, which most containers lack.
@@ -85,7 +88,7 @@ store-suite:
 
 test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, as CI does
 
-test-slow: setup-test-slow book build ## Tests HTTP, commands, proxies, failovers, crashes and other clients; needs micromamba
+test-slow: setup-test-slow book small-build build ## Tests HTTP, commands, proxies, failovers, crashes and other clients; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
 	$(call step,Rust tests of the other crates,$(CARGO_TEST) $(FAST_CRATES:%=--exclude %) --tests -- --format terse --skip $(REDIS_COPIES))
 	$(call step,slow use cases,$(TEST_FAST_CRATES) -- --format terse $(SLOW))
@@ -94,6 +97,7 @@ test-slow: setup-test-slow book build ## Tests HTTP, commands, proxies, failover
 	$(DEBUG_BINARY) nice end2end/fuzz/run --seed 1 --max-examples 8 >'$(FUZZ_LOG)' 2>&1 & fuzzer=$$!; \
 	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip $(INTEROP); wait $$fuzzer)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
+	$(call step,browser tests of the small build,cd end2end; POSTERN_BIN='$(SMALL_BINARY)' npm run --silent test:small)
 
 test-extended: setup-test-slow build ## Repeats tests on Redis and with a random seed, and checks accessibility and the rustdoc; needs micromamba
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
@@ -110,6 +114,7 @@ lint: setup-lint ## Checks formatting, the lints of clippy and ShellCheck, and t
 	$(call step,format,cargo fmt --all --check; $(PRETTIER) --check)
 	$(call step,clippy,cargo clippy --locked --workspace --lib --bins --tests --bench '*' --examples -- -Dwarnings)
 	$(call step,clippy of the system tests,cargo clippy --locked --workspace --test system -- -Dwarnings)
+	$(call step,clippy of the small build,cargo clippy --locked $(SMALL) -- -Dwarnings)
 	$(call step,shell scripts,.ci/shellcheck)
 	$(call step,types,cd end2end; npm run --silent lint)
 	$(call step,browser support,cd end2end/compat; npm run --silent lint)
@@ -119,6 +124,10 @@ format: setup-lint ## Formats Rust, JavaScript, TypeScript and CSS
 
 build:
 	$(call step,build,cargo build --locked --workspace --bins --tests)
+
+# Both builds have the same file name, so the second command puts the full one back.
+small-build:
+	$(call step,small build,cargo build --locked $(SMALL); cp '$(TARGET)/debug/postern' '$(SMALL_BINARY)'; cargo build --locked)
 
 rust: setup-redis build ## Runs the Rust tests of all crates, except the slow ones; filter with ONLY=vault::
 	$(call step,Rust tests,$(CARGO_TEST) --tests -- $(NOT_SLOW) $(ONLY))

@@ -10,6 +10,11 @@ const PATHS = {
   "Profile and data": "/account/profile",
 };
 
+/** The link to the home page, and its heading. */
+const HOME = process.env.SMALL_BUILD
+  ? { link: "Home", heading: "Your account" }
+  : { link: "Applications", heading: "Your applications" };
+
 /** What the security page says about a session. Only the last two are level 3. */
 const SIGNED_IN_WITH = {
   "email only": "You signed in with an email code only.",
@@ -30,7 +35,7 @@ export class Account extends BasePage {
   /** Loads one of the pages by its link in the top bar. */
   async show(name: keyof typeof PATHS) {
     if (name === "Profile and data") await this.openMenu();
-    await this.followLink(name, this.page.getByRole("banner"));
+    await this.followLink(name === "Applications" ? HOME.link : name, this.page.getByRole("banner"));
     expect(new URL(this.page.url()).pathname).toBe(PATHS[name]);
   }
 
@@ -59,7 +64,7 @@ export class Account extends BasePage {
   }
 
   async expectHome() {
-    await this.expectHeading("Your applications");
+    await this.expectHeading(HOME.heading);
   }
 
   /** Expects the home page of an account that has no display name. */

@@ -11,4 +11,5 @@ mod organisation;
 mod postfix;
 mod resharding;
 mod sentinel;
+mod small_build;
 mod syncs;
