@@ -192,7 +192,8 @@ impl Edge {
         response
     }
 
-    /// Holds back an answer that [reports a change](replication) until what it rests on is stored safely.
+    /// Holds back an answer that [reports a change](replication) until the records that the request has read
+    /// are stored safely.
     async fn confirm(
         &self,
         summary: &Summary,

@@ -53,6 +53,8 @@ pub struct Admin {
     pub(crate) attempt: Arc<Attempt>,
     /// Whether the session's console passkey was verified for this request alone.
     pub(crate) has_own_assertion: bool,
+    /// Whether this admin runs a [trial](Self::for_trial).
+    is_trial: bool,
     /// Whether the request has used a permission that the help desk lacks. The services of one request share it.
     exceeds_help_desk: Arc<AtomicBool>,
     backend: Arc<Backend>,
@@ -66,6 +68,7 @@ impl Admin {
             identity: Arc::new(identity),
             attempt: Arc::default(),
             has_own_assertion: false,
+            is_trial: false,
             exceeds_help_desk: Arc::default(),
             backend,
             editor,
@@ -124,7 +127,7 @@ impl Admin {
     }
 
     fn require_fresh_session(&self) -> Result<(), AdminRefusal> {
-        if self.identity.is_stale && !self.has_own_assertion { Err(step_up()) } else { Ok(()) }
+        if self.identity.is_stale && !self.has_own_assertion && !self.is_trial { Err(step_up()) } else { Ok(()) }
     }
 
     /// Checks that the admin may change this account in any way.
@@ -161,7 +164,7 @@ impl Admin {
     /// Checks that a session has verified its console passkey for this request alone. A recent proof is not enough,
     /// because a copy of its cookie has that too. Admins without a session have no cookie to steal.
     pub fn require_assertion(&self) -> Result<(), AdminRefusal> {
-        if self.has_only_a_cookie() { Err(step_up()) } else { Ok(()) }
+        if self.has_only_a_cookie() && !self.is_trial { Err(step_up()) } else { Ok(()) }
     }
 
     /// Returns whether this is a session that has not verified its console passkey for this request.
@@ -193,7 +196,7 @@ impl Admin {
     /// Returns this admin for a trial whose transaction is dropped. A trial needs neither an assertion nor a fresh
     /// session, but the permissions that it uses still count for the request.
     pub(crate) fn for_trial(&self) -> Self {
-        Self { has_own_assertion: true, ..self.clone() }
+        Self { is_trial: true, ..self.clone() }
     }
 
     /// Records that the admin has tried something that they may not do. `missing` says what they lack.

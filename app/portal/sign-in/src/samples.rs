@@ -226,7 +226,6 @@ fn interrupted_form(path: &str) -> RefusedForm {
     };
     RefusedForm {
         path: format!("/forms/account/{path}"),
-        is_sealed: false,
         has_all_fields: true,
         page: Page::ACCOUNT,
         query: String::new(),

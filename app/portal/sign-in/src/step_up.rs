@@ -78,8 +78,7 @@ async fn cancel() -> UiResult {
     let origin = ReturnAddress::current().map(|address| address.page());
     let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
     let form = pending.map(|pending| pending.form).filter(|form| !form.is_page());
-    let state = me.state().await?;
-    let back = origin.or_else(|| page_after_cancelling(&form?, &state));
+    let back = origin.or_else(|| page_after_cancelling(&form?, &me.state));
     Ok(Reply::redirect_to(back.as_deref().unwrap_or(Page::ACCOUNT.path())))
 }
 

@@ -127,7 +127,7 @@ fn describe(invitation: Invitation) -> String {
 
 async fn summarize(_: SignedIn, form: Invite) -> UiResult<ActionSummary> {
     // The label has the number, because a long list of addresses is abridged.
-    let count = form.address.text().matches('@').count();
+    let count = InviteeFields::count_people(form.address.text());
     let confirmed = confirmed_names(&form.named_addresses, &form.user_names);
     let names: Vec<String> = confirmed.iter().map(|(address, name)| format!("{name} ({address})")).collect();
 

@@ -41,7 +41,10 @@ pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
     let mut visitor: Visitor = extract().await?;
     let CompanyPages { company, sessions, authenticator, .. } = SignInAsEmployee::state();
 
-    if confirmed.is_none() && !is_employee(&company, &visitor.context).await? && loss(&visitor).await?.is_some() {
+    if confirmed.is_none()
+        && !is_employee(&company, &visitor.context).await?
+        && lost_by_signing_in(&visitor).await?.is_some()
+    {
         return Ok(Reply::redirect(paths::SAMPLE_EMPLOYEE));
     }
 
@@ -66,7 +69,8 @@ pub async fn sign_in_as_employee(confirmed: Option<String>) -> UiResult {
     Ok(with_browser_id(Reply::redirect(Page::ACCOUNT), browser))
 }
 
-async fn loss(visitor: &Visitor) -> UiResult<Option<Loss>> {
+/// Returns what the visitor would lose by signing in as the employee, if anything.
+async fn lost_by_signing_in(visitor: &Visitor) -> UiResult<Option<Loss>> {
     let state = visitor.state().await?;
     if visitor.context.is_signed_in() {
         return Ok(Some(Loss::Session(state.account_address()?.to_string())));
@@ -78,7 +82,7 @@ async fn load_confirmation(visitor: Visitor, State(CompanyPages { company, .. })
     if is_employee(&company, &visitor.context).await? {
         return Ok(Reply::redirect(Page::ACCOUNT));
     }
-    Ok(match loss(&visitor).await? {
+    Ok(match lost_by_signing_in(&visitor).await? {
         Some(loss) => Reply::page(t!("sample-company-employee"), &[], confirmation_view(loss)),
         None => Reply::redirect(COMPANY_PAGE),
     })

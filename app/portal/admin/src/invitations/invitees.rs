@@ -94,6 +94,11 @@ impl InviteeFields {
         })
     }
 
+    /// Returns the number of people in a pasted list, or 0 if the list is unreadable.
+    pub fn count_people(list: &str) -> usize {
+        address_list::read(without_header(list)).map_or(0, |entries| entries.len())
+    }
+
     /// Like [`Self::parse`], where `address` is a pasted list. Returns at least one person.
     ///
     /// # Errors

@@ -34,7 +34,7 @@ pub(super) fn routes() -> Router<Quorum> {
         .merge(deal::routes())
         .merge(drill::routes())
         .route_layer(map_request(show_who_is_signed_in))
-        // The page of a request decides this itself.
+        // The page of a request decides for itself whether it shows who is signed in.
         .merge(session::routes())
 }
 

@@ -2,6 +2,7 @@
 
 use axum::Extension;
 use axum::response::{IntoResponse, Redirect, Response};
+use http::request::Parts;
 use http::{StatusCode, header};
 use leptos::prelude::*;
 use postern_core::engine::UseCaseError;
@@ -15,7 +16,6 @@ use super::error::UiError;
 use super::flash::FormRefusal;
 use super::path::{self, BEGIN_SESSION, Page};
 use super::reply::Reply;
-use super::request::request_parts;
 use super::return_address::{ReturnAddress, return_application};
 use super::site::{Site, site};
 use crate::api::{InternalErrorKind, InternalErrorReport};
@@ -182,7 +182,7 @@ impl ErrorPage {
 impl IntoResponse for UiError {
     fn into_response(self) -> Response {
         let site = site();
-        let uri = request_parts().uri;
+        let uri = with_context(|parts: &Parts| parts.uri.clone()).expect("a request");
         let target = path::target(&uri);
 
         let reply = match self {

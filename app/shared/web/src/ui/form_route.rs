@@ -253,9 +253,6 @@ impl FormOptions {
             let saved = (options.without_secrets)(&body).unwrap_or_default();
             let mut form = RefusedForm::new(&self.path, options.page, &body, &saved);
             if let FormRefusal::Shared(Refusal::StepUp { with }) = refusal {
-                // Most changes in the console need an assertion each time. A form with a file or a long list could
-                // never be saved if it had to be filled in again afterwards.
-                form.is_sealed = !form.has_all_fields && options.page.is_admin();
                 form.summary = options.summarize(&form, &body).await?;
                 return Ok(PendingStepUp::begin(&visitor, form, with, &body).await?.into_response());
             }
@@ -278,14 +275,14 @@ impl FormPage {
 
         // The summary describes what will be resumed.
         let summary = match form {
-            RefusedForm { is_sealed: true, .. } => summarize(body),
+            _ if form.is_sealed() => summarize(body),
             _ if form.may_lack_values() => None,
             _ => summarize(form.echoed_body().as_bytes()),
         };
         let Some(summary) = summary else { return Ok(None) };
 
         match summary.await {
-            Ok(summary) => Ok(Some(if form.is_sealed { summary.abridged() } else { summary })),
+            Ok(summary) => Ok(Some(if form.is_sealed() { summary.abridged() } else { summary })),
             Err(UiError::Internal(error)) => Err(error),
             Err(_) => Ok(None),
         }

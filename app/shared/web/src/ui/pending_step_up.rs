@@ -72,7 +72,7 @@ pub struct PendingStepUp {
     /// The factor that has completed the step-up, on the page that describes the form.
     #[serde(default)]
     verified_with: Option<FactorId>,
-    /// Only the browser keeps this, because it is also the key of a [sealed](RefusedForm::is_sealed) body.
+    /// Only the browser keeps this, because it is also the key of a sealed body.
     #[serde(skip)]
     nonce: String,
     #[serde(default)]
@@ -92,11 +92,11 @@ impl PendingStepUp {
     ) -> Result<Reply, InternalError> {
         let notes = &visitor.site.notes;
         let nonce = visitor.issue_nonce(NonceCookie::STEP_UP);
-        if form.is_sealed && form.can_be_resumed() {
+        if form.is_sealed() && form.can_be_resumed() {
             notes.put_form(&visitor.context, &nonce, body).await?;
         }
 
-        let nonce_hash = hash(&nonce);
+        let nonce_hash = hash_nonce(&nonce);
         let has_room = notes.reserve(&visitor.context, NOTE, MAX_FORMS).await?;
         let note = if has_room { own_note(&nonce_hash) } else { NOTE.to_owned() };
         Self { form, accepted_kinds, verified_with: None, nonce, nonce_hash, note }.save(visitor).await?;
@@ -112,7 +112,7 @@ impl PendingStepUp {
         let nonce = shown_nonce().or_else(|| NonceCookie::STEP_UP.read(visitor.site.is_https()));
         let Some(nonce) = nonce else { return Ok(None) };
 
-        let nonce_hash = hash(&nonce);
+        let nonce_hash = hash_nonce(&nonce);
         for note in [own_note(&nonce_hash), NOTE.to_owned()] {
             let found: Option<Self> = visitor.site.notes.get(&visitor.context, note).await?;
             if let Some(pending) = found.filter(|pending| pending.nonce_hash == nonce_hash) {
@@ -171,12 +171,12 @@ impl PendingStepUp {
             return Ok(Err(conflict()));
         }
 
-        let body = if pending.form.is_sealed {
+        let body = if pending.form.is_sealed() {
             notes.take_form(&visitor.context, &pending.nonce).await?.map(Bytes::from)
         } else {
             Some(pending.form.echoed_body().into())
         };
-        pending.delete(visitor).await?;
+        pending.delete_note(visitor).await?;
 
         provide_context(StepUpFactor(factor));
         // Another tab may have replaced a sealed body with its own.
@@ -189,12 +189,17 @@ impl PendingStepUp {
 
     /// Removes the waiting form from the session, and its cookie, so that a later step-up does not report it as expired.
     pub async fn delete(&self, visitor: &Visitor) -> Result<(), InternalError> {
+        if self.form.is_sealed() {
+            // Only opening the body shows whether it is still this form's, or that of another tab.
+            visitor.site.notes.take_form(&visitor.context, &self.nonce).await?;
+        }
+        self.delete_note(visitor).await
+    }
+
+    async fn delete_note(&self, visitor: &Visitor) -> Result<(), InternalError> {
         let https = visitor.site.is_https();
         if NonceCookie::STEP_UP.read(https).is_some_and(|nonce| nonce == self.nonce) {
             NonceCookie::STEP_UP.remove(&visitor.control, https);
-        }
-        if self.form.is_sealed {
-            visitor.site.notes.take_form(&visitor.context, &self.nonce).await?;
         }
         visitor.site.notes.delete(&visitor.context, &self.note).await
     }
@@ -210,6 +215,6 @@ fn own_note(nonce_hash: &str) -> String {
     format!("{NOTE}/{nonce_hash}")
 }
 
-fn hash(nonce: &str) -> String {
+fn hash_nonce(nonce: &str) -> String {
     BASE64URL_NOPAD.encode(&Sha256::digest(nonce))
 }

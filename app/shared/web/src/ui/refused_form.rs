@@ -16,9 +16,6 @@ pub struct RefusedForm {
     pub path: String,
     /// Whether `echoed` holds every submitted field in full, so that the form can be resumed.
     pub has_all_fields: bool,
-    /// Whether the body is kept apart, because `echoed` lacks some of it. Only the console's forms are kept like this.
-    #[serde(default)]
-    pub is_sealed: bool,
     /// The page that shows the form.
     pub page: Page,
     /// The query string with which `page` shows what the form is about. Empty if it needs none.
@@ -46,7 +43,6 @@ impl RefusedForm {
         Self {
             path: path.to_owned(),
             has_all_fields: has_only_echoed_fields && truncated == submitted,
-            is_sealed: false,
             page,
             query,
             echoed: truncated,
@@ -56,15 +52,7 @@ impl RefusedForm {
 
     /// Stands in for a form when it is a page that needs the step-up.
     pub fn for_page(page: Page, echoed: EchoedFields) -> Self {
-        Self {
-            path: page.to_string(),
-            has_all_fields: false,
-            is_sealed: false,
-            page,
-            query: String::new(),
-            echoed,
-            summary: None,
-        }
+        Self { path: page.to_string(), has_all_fields: false, page, query: String::new(), echoed, summary: None }
     }
 
     /// Returns the URL of the page that has the form.
@@ -89,15 +77,15 @@ impl RefusedForm {
 
     /// Returns whether a step-up keeps the whole body apart, because `echoed` lacks some of it.
     ///
-    /// Only the console's forms are kept like this. Most of them need an assertion each time, so a form with a file or
-    /// a long list could never be saved if it had to be filled in again afterwards.
+    /// Only the console's forms are kept like this. Most of them need an assertion each time, so a form with a file or a
+    /// long list could never be saved if it had to be filled in again afterwards.
     pub(super) fn is_sealed(&self) -> bool {
         !self.has_all_fields && self.page.is_admin() && !self.is_page()
     }
 
     /// Returns whether the form was saved and can be described in full.
-    pub const fn can_be_resumed(&self) -> bool {
-        (self.has_all_fields || self.is_sealed) && self.summary.is_some()
+    pub fn can_be_resumed(&self) -> bool {
+        (self.has_all_fields || self.is_sealed()) && self.summary.is_some()
     }
 
     /// Returns the body with which the form is resumed.
