@@ -143,6 +143,7 @@ impl AccountAction {
         }
     }
 
+    /// Returns whether the value of the action is the name of a group.
     pub const fn needs_group(self) -> bool {
         matches!(self, Self::AddGroup | Self::RemoveGroup)
     }

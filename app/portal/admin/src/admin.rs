@@ -254,6 +254,7 @@ fn help_desk_has(permission: Permission) -> bool {
     Role::HelpDesk.permissions().contains(&permission)
 }
 
+/// Returns the refusal that makes the console ask for the administrator's passkey.
 pub fn step_up() -> AdminRefusal {
     Refusal::StepUp { with: vec![passkey::KIND] }.into()
 }

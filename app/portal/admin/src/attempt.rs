@@ -16,6 +16,7 @@ const OTHER_PARAMETERS: [&str; 8] = ["action", "application", "end_date", "group
 pub(crate) struct Attempt(Vec<AuditValue>);
 
 impl Attempt {
+    /// Describes a request by its method, its path, and the target in the query of a page.
     pub fn of(request: &Parts) -> Self {
         let mut attempt = Self(vec![AuditValue::new("request", &format!("{} {}", request.method, request.uri.path()))]);
         // Only a page takes its target from the query. Elsewhere, that could be a decoy.

@@ -48,6 +48,7 @@ impl EndDateChange {
         if self.new.is_some_and(|new| new <= now) { Err(AdminRefusal::EndDateInPast) } else { Ok(()) }
     }
 
+    /// Returns the audit event of this change.
     pub fn event(self, admin: &Admin) -> AuditEvent {
         let old = self.old.map(Timestamp::rfc3339);
         let new = self.new.map(Timestamp::rfc3339);

@@ -21,6 +21,7 @@ impl FileProblems {
         Self { listed: problems, more }
     }
 
+    /// Returns a line for each listed problem, and one more for the number of the others.
     pub fn lines(&self) -> Vec<String> {
         let more = (self.more > 0).then(|| t!("import-more-problems", count = self.more));
         self.listed.iter().map(ToString::to_string).chain(more).collect()

@@ -43,17 +43,20 @@ pub struct Targets {
 }
 
 impl Administration {
+    /// Returns the helper with which a use case finds and saves accounts for this admin.
     pub fn targets(&self) -> Targets {
         Targets { admin: self.admin.clone(), shared: self.shared.clone() }
     }
 }
 
 impl Targets {
+    /// Decrypts the cursor of a list of people. An empty cursor counts as none, and a forged one is refused.
     pub fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
         let open = |text: String| self.shared.people.open_cursor(&text).ok_or(AdminRefusal::Invalid(Field::Cursor));
         cursor.filter(|text| !text.is_empty()).map(open).transpose()
     }
 
+    /// Returns the account as the access rules see it.
     pub fn principal(&self, found: &FoundAccount, catalog: &Catalog) -> Result<Principal> {
         let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.shared.backend.settings)?;
         Ok(principal.ok_or(AdminRefusal::NoAccount)?)
@@ -81,6 +84,7 @@ impl Targets {
         }
     }
 
+    /// Loads the account that `account` names. It checks no permission.
     pub async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
         let id = self.find_id(account).await?;
         let found = self.shared.repository.load(id, self.shared.backend.now()).await?;
@@ -192,6 +196,7 @@ pub fn record_change(edit: &mut UserEdit<'_>, change: Change) -> Result<(), Inte
     Ok(())
 }
 
+/// Returns the account of a user, and refuses a visitor.
 pub fn account_mut(user: &mut User) -> Result<&mut Account, AdminRefusal> {
     user.account.as_mut().ok_or(AdminRefusal::NoAccount)
 }

@@ -66,6 +66,7 @@ pub struct AuditEntry {
     pub application: Option<NamedApplication>,
 }
 
+/// The application that an audit event is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamedApplication {
     pub id: String,

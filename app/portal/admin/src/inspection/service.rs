@@ -131,6 +131,7 @@ impl InspectionService {
         Ok(self.load_summaries(&ids).await?)
     }
 
+    /// Like [`Self::load_with_summaries`], but returns only the summaries.
     pub async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
         Ok(self.load_with_summaries(ids).await?.into_iter().map(|(_, summary)| summary).collect())
     }

@@ -21,6 +21,7 @@ pub enum DisabledBy {
 }
 
 impl DisabledBy {
+    /// Returns everything that has disabled the account. The list is empty if the account is not disabled.
     pub fn of(account: &Account, now: Timestamp) -> Vec<Self> {
         let ended_at = account.ends_at.filter(|ends_at| *ends_at <= now);
         // The end date sets the same mark as an admin, but never before it has passed.

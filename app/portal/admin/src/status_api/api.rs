@@ -22,6 +22,7 @@ const TAG: Tag = Tag {
     position: 160,
 };
 
+/// Returns the status routes, which need the password of the operator.
 pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> ApiRouter<S> {
     let routes = routes!(server).merge(routes!(database)).merge(routes!(logging, set_log_filter));
     let routes = ApiRouter::<Operators>::tagged(TAG, routes);

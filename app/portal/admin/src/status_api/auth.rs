@@ -42,6 +42,7 @@ pub struct Login {
     pub password: Secret<String>,
 }
 
+/// Checks the operator's user name and password, and throttles wrong ones.
 pub struct AdminAuthenticator {
     backend: Arc<Backend>,
     operator: StatusCredentials,

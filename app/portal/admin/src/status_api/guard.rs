@@ -20,6 +20,7 @@ use crate::problems;
 /// Asks for Basic credentials in UTF-8 (RFC 7617 §2.1).
 const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
 
+/// What the handlers of the status routes share.
 pub struct AdminState {
     pub authenticator: AdminAuthenticator,
     pub process: Arc<dyn Process>,
