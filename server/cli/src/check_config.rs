@@ -13,6 +13,7 @@ use postern_platform::telemetry::format_error_chain;
 use super::check::{check_writable, probe_mail, probe_store};
 use super::doctor;
 use crate::commands::Connection;
+use crate::{launch, organisation};
 use crate::output::outln;
 use crate::startup::shadowing_address;
 use crate::{launch, organisation};
@@ -101,10 +102,10 @@ async fn probe_listeners(config: &Config) -> Result<String> {
         }
     }
 
-    if let Some(address) = config.portal_settings().radius_address
-        && let Err(error) = UdpSocket::bind(address)
-    {
-        judge("radius.address", address, error)?;
+    for (setting, address) in organisation::udp_listeners(config) {
+        if let Err(error) = UdpSocket::bind(address) {
+            judge(setting, address, error)?;
+        }
     }
     Ok("this machine has their addresses".to_owned())
 }

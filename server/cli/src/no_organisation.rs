@@ -2,6 +2,8 @@
 
 #![expect(clippy::unused_async, reason = "the signatures are those of `organisation`")]
 
+use std::net::SocketAddr;
+
 use anyhow::Result;
 use clap::Subcommand;
 use postern_admin::checks::Finding;
@@ -60,6 +62,10 @@ pub fn monitored_checks(_: &OrganisationServices) -> Vec<FurtherCheck> {
 }
 
 pub fn review_configuration(_: &Config) -> Vec<Finding> {
+    Vec::new()
+}
+
+pub fn udp_listeners(_: &Config) -> Vec<(&'static str, SocketAddr)> {
     Vec::new()
 }
 

@@ -3,10 +3,15 @@
 use postern_core::engine::InternalError;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::limits;
+use postern_core::rules::throttle::Policy;
 use postern_identity::Backend;
 use postern_identity::accounts::UserEdit;
 
 use crate::tables;
+
+/// The throttle of an account at one application. It has the back-off of [`limits::FACTOR`], and leaves the lockout to
+/// [`RadiusFailures`](postern_core::model::RadiusFailures).
+pub const BACK_OFF: Policy = Policy { blocked_at: u32::MAX, ..limits::FACTOR };
 
 /// Returns when an account may try again at the application with this id, or `None` if it need not wait.
 pub async fn back_off_end(
@@ -16,7 +21,7 @@ pub async fn back_off_end(
 ) -> Result<Option<Timestamp>, InternalError> {
     let now = backend.now();
     let state = backend.records.attempts(tables::radius_attempts(account, application)).state(now).await?;
-    let until = limits::RADIUS.bounded(state, now).not_before;
+    let until = BACK_OFF.bounded(state, now).not_before;
     Ok((now < until).then_some(until))
 }
 

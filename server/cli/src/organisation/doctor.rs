@@ -1,5 +1,7 @@
 //! What `postern doctor` and `postern check-config` say about the applications and the directory.
 
+use std::net::SocketAddr;
+
 use anyhow::Result;
 use postern_admin::checks::Severity::Advice;
 use postern_admin::checks::{Check, Finding};
@@ -18,6 +20,11 @@ use crate::reply::{OnReply, Output};
 /// Returns what the configuration alone shows.
 pub fn review_configuration(config: &Config) -> Vec<Finding> {
     check_cookie_sharing(config).into_iter().chain(judge_applications(config, Vec::new())).collect()
+}
+
+/// Returns the setting and the address of each UDP socket that the server will open.
+pub fn udp_listeners(config: &Config) -> Vec<(&'static str, SocketAddr)> {
+    config.portal_settings().radius_address.map(|address| ("radius.address", address)).into_iter().collect()
 }
 
 /// Returns what the configuration, the portal and the directory show.

@@ -22,7 +22,7 @@ use postern_config::Config;
 use self::apps::{AppsCommand, GroupsCommand};
 pub use self::arguments::AccountsCommand;
 use self::arguments::{DirectoryCommand, GateCommand, HardwareTokensCommand};
-pub use self::doctor::{diagnose, review_configuration};
+pub use self::doctor::{diagnose, review_configuration, udp_listeners};
 pub use self::execute::{OrganisationServices, execute};
 pub use self::request::Request;
 use crate::arguments::CommandArgs;

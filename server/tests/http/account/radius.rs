@@ -1,9 +1,9 @@
 //! What the account pages show of an application that uses RADIUS: the tile, how to connect, refusals and lockouts.
 
+use postern_applications::lockout;
 use postern_applications::ApplicationFields;
 use postern_applications::lockout;
 use postern_core::model::FAILURES_FOR_LOCKOUT;
-use postern_core::rules::limits;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::json;
@@ -53,7 +53,7 @@ async fn follow_remedy(browser: &mut Browser, page: &TestResponse) -> TestRespon
 /// Sends wrong codes, each after the longest back-off.
 async fn guess(app: &TestApp, client: &RadiusClient, owner: &Owner, times: usize) {
     for _ in 0..times {
-        app.advance(limits::RADIUS.max_wait.as_secs());
+        app.advance(lockout::BACK_OFF.max_wait.as_secs());
         assert_eq!(client.log_in(ADA, &owner.phone.wrong_code_at(app.unix_time())).await, Verdict::Reject);
     }
 }

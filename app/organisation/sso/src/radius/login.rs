@@ -4,6 +4,7 @@
 //! the attempt, and one commit.
 
 use async_trait::async_trait;
+use postern_applications::lockout;
 use postern_applications::{AccessVerdict, Principal, RADIUS_LEVEL, RefusedRequest, code_kinds};
 use postern_core::engine::{
     self, InternalError, RecordKey, Records, Transaction, UseCaseError, VerificationContext, Verified,
@@ -15,7 +16,6 @@ use postern_core::model::{
     UserId, UserName,
 };
 use postern_core::port::{Expect, Key, LoadedRecord, Revision};
-use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 use postern_identity::accounts::{self, Effects, FoundAccount, UserEdit};
 use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent};
@@ -315,7 +315,7 @@ impl VerificationContext for Verification<'_> {
     }
 
     fn policy(&self, _: Timestamp) -> Policy {
-        limits::RADIUS
+        lockout::BACK_OFF
     }
 
     /// Access is checked in [`Self::accept`], which can also report an unreadable record.

@@ -82,9 +82,5 @@ pub const FACTOR: Policy = Policy {
 pub const SUBJECT: Policy =
     Policy { escalates_at: 50, max_escalated_wait: Duration::from_hours(24), blocked_at: u32::MAX, ..FACTOR };
 
-/// Throttle policy for an account at one application that uses RADIUS. It has the backoff of [`FACTOR`]; the lockout is
-/// that of [`RadiusFailures`](crate::model::RadiusFailures).
-pub const RADIUS: Policy = Policy { blocked_at: u32::MAX, ..FACTOR };
-
 /// Per-network throttle policy for the admin password. There is no lockout, because nobody could lift it.
 pub const ADMIN: Policy = Policy { blocked_at: u32::MAX, ttl: Duration::from_hours(24), ..FACTOR };

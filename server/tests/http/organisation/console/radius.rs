@@ -1,9 +1,9 @@
 //! Applications that use RADIUS.
 
+use postern_applications::lockout;
 use postern_applications::ApplicationFields;
 use postern_applications::lockout;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, Role};
-use postern_core::rules::limits;
 use testkit::account::{ADA, GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -156,8 +156,8 @@ async fn ssh_and_grace() -> (TestApp, RadiusClient, Owner) {
 #[tokio::test]
 async fn help_desk_sees_a_back_off_and_ends_it() {
     let (app, client, grace) = ssh_and_grace().await;
-    for _ in 0..limits::RADIUS.max_wait_reached_at() {
-        app.advance(limits::RADIUS.max_wait.as_secs());
+    for _ in 0..lockout::BACK_OFF.max_wait_reached_at() {
+        app.advance(lockout::BACK_OFF.max_wait.as_secs());
         client.log_in(GRACE, &grace.phone.wrong_code_at(app.unix_time())).await;
     }
 
@@ -175,7 +175,7 @@ async fn help_desk_sees_a_back_off_and_ends_it() {
 async fn help_desk_sees_a_lockout_and_lifts_it() {
     let (app, client, grace) = ssh_and_grace().await;
     for _ in 0..FAILURES_FOR_LOCKOUT {
-        app.advance(limits::RADIUS.max_wait.as_secs());
+        app.advance(lockout::BACK_OFF.max_wait.as_secs());
         client.log_in(GRACE, &grace.phone.wrong_code_at(app.unix_time())).await;
     }
 
