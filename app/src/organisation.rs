@@ -32,7 +32,8 @@ pub struct Organisation {
     pub sample_company: SampleCompany,
 }
 
-/// Returns what keeps the accounts' grants. The portal's services need it, so it is constructed before them.
+/// Returns the OpenID provider, which implements `Grants`. The portal's services need it, so it is constructed before
+/// them.
 pub(crate) fn grants(identity: &IdentityServices, registry: &Registry, monitor: &Monitor) -> Arc<Provider> {
     Arc::new(Provider::new(identity, registry.clone(), monitor.clone()))
 }

@@ -1,4 +1,5 @@
-//! Stands in for the module `organisation` in a build without the Cargo feature of that name.
+//! Stands in for the module `organisation` in a build without the Cargo feature of that name. The items are
+//! documented in that module.
 
 #![expect(clippy::unused_async, reason = "the signatures are those of `organisation`")]
 
@@ -53,6 +54,7 @@ pub(crate) fn api(_: &Services, _: &Arc<dyn Process>, _: &Site, _: &Proxies) -> 
     ApiRouter::new()
 }
 
+/// There is no sample company, so this only merges the routers.
 pub(crate) fn with_sample_company(pages: Router, steps: Router, _: &Services) -> Router {
     pages.merge(steps)
 }

@@ -1,4 +1,5 @@
-//! Stands in for the module `organisation` in a build without the Cargo feature of that name.
+//! Stands in for the module `organisation` in a build without the Cargo feature of that name. The items are
+//! documented in that module.
 
 #![expect(clippy::unused_self, reason = "the signatures are those of `organisation`")]
 

@@ -15,7 +15,7 @@
 //! | `headers` | Sets the security headers; the metrics follow |
 //! | `body` | Drains what was not read of the request body |
 //!
-//! May use `postern-identity`, `postern-web`, `postern-sso`, the store, the configuration and the listener. The
+//! May use `postern-identity`, `postern-web`, `postern-mfa-api`, the store, the configuration and the listener. The
 //! [`health`] probes also ask `postern-backup` and the mail worker.
 //!
 //! Tests are beside the code, and in `server/tests/http/web`.

@@ -1,5 +1,5 @@
 //! Accounts that follow a directory. A directory can take access away and grant mapped groups, but never takes over an
-//! account. The use cases that apply a plan are those of `DirectoryService` in `postern-admin`.
+//! account. `DirectoryService` in `postern-management` applies a plan.
 //!
 //! Whatever uses the store fails if it is unavailable, which the `# Errors` sections do not repeat.
 //!

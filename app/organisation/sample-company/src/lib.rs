@@ -15,8 +15,7 @@
 //! | `pages` | the ways in and out, the reset, and the sample applications |
 //! | `tables` | what is stored |
 //!
-//! May use `postern-core`, `postern-identity`, `postern-web`, `postern-sign-in`, `postern-sso`, `postern-self-service`,
-//! `postern-admin`, `postern-backup`, `postern-mfa-api` and `postern-walkthrough`.
+//! May use `postern-management`, `postern-sso`, and the crates in `app/portal` and `app/shared`.
 //!
 //! Tests are beside the code, and in `app/tests/mfa/organisation`, `server/tests/http/demo` and `end2end/tests/demo`.
 

@@ -2,7 +2,7 @@
 //!
 //! Whatever uses the store fails if it is unavailable or a record is unreadable. `# Errors` sections omit both.
 //!
-//! May use `postern-core`, `postern-crypto`, `postern-identity` and `postern-web`.
+//! May use `postern-self-service` and the crates in `app/shared`.
 //!
 //! | module | contents |
 //! |---|---|

@@ -1,13 +1,13 @@
 //! Administers the portal: its accounts, invitations, MFA API keys and audit log. The command line calls these use
 //! cases, and so do the console and the admin API, which reach them through `postern-management`.
 //!
-//! Each area is a folder with its service. Services come from an [`Administration`], which is bound to one [`Admin`].
+//! Each area is a module with its service. Services come from an [`Administration`], which is bound to one [`Admin`].
 //!
 //! All use cases fail with an [`AdminError`]. An unavailable store is one, which the `# Errors` sections do not repeat.
 //!
 //! May use `postern-core`, `postern-identity`, `postern-applications` and `postern-web`.
 //!
-//! | folder | service | contents |
+//! | module | service | contents |
 //! |---|---|---|
 //! | `accounts` | [`AccountService`] | changes to accounts |
 //! | `actions` | [`Administration::apply`] | taking an [`AccountAction`] |

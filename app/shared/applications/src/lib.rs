@@ -17,9 +17,9 @@
 //! | `restriction` | the stricter settings that older OpenID grants must still meet |
 //! | `sent_groups` | the groups that an application receives |
 //! | `fields`, `lists`, `invalid_field` | an application as admins write it, and its validation |
-//! | `declarations` | those of the configuration files |
+//! | `declarations` | the applications and rules that the configuration declares |
 //! | `groups` | the groups, by id and by name |
-//! | `catalog`, `registry` | all of that at one moment, and keeping it current on every instance |
+//! | `catalog`, `registry` | a snapshot of all applications and groups, and keeping it current on every instance |
 //! | `rule_index` | the rules that need level 3, and the accounts that rules name |
 //! | `access` | whether an account can open an application, and why |
 //! | `level_3` | which accounts and groups need a passkey |

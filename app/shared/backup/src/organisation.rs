@@ -1,8 +1,9 @@
 //! Keeps a build without the feature `organisation` away from a store that the full build has used.
 //!
 //! Such a build would ignore what the organisation has set up. People who leave the directory would stay active, no
-//! application would be told of a logout, and a first passkey would be approved in spite of a level 3 rule. So the full
-//! build marks every store that it opens. The other way needs nothing: the full build can open any store.
+//! application would be told of a logout, and a passkey that an application's rule leaves to an administrator's
+//! approval would be approved at once. So the full build marks every store that it opens. It needs no check itself,
+//! because it can open any store of the small build.
 
 use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
@@ -25,7 +26,7 @@ pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError>
 ///
 /// # Errors
 ///
-/// [`OpenError::UsedByOrganisation`] if it is not, and the store has the marker or would get it in its upgrade.
+/// [`OpenError::UsedByOrganisation`] if this is the small build, and the store has the marker or is older than it.
 pub async fn check_build(store: &dyn Store, has_organisation: bool, now: Timestamp) -> Result<(), OpenError> {
     if has_organisation {
         return Ok(());

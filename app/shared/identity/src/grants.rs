@@ -1,6 +1,7 @@
 //! The devices of an account, and what changes to the account mean for its OpenID Connect grants.
 //!
-//! Devices are not stored. A device is what its session and its grants have in common.
+//! A grant is what lets one application use one sign-in. Devices are not stored: each is derived from the session and
+//! the grants that have the same [`DeviceHandle`].
 
 use std::cmp::Reverse;
 use std::sync::Arc;
@@ -23,7 +24,7 @@ pub trait Grants: Send + Sync {
     /// Returns the devices that have a live session or a valid grant, most recently used first.
     async fn devices(&self, id: UserId, user: &User) -> Result<Vec<Device>, InternalError>;
 
-    /// Returns the sorted names of the applications that an account has signed in to, and that take no back-channel
+    /// Returns the sorted names of the applications that an account has signed in to, and that cannot be told of a
     /// logout.
     async fn applications_without_logout(&self, id: UserId, user: &User) -> Result<Vec<String>, InternalError>;
 

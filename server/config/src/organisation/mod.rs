@@ -18,7 +18,7 @@ pub(crate) use self::apps::ConfiguredApps as Tables;
 pub use self::ldap::{LdapKind, LdapSettings};
 use crate::parse;
 
-/// The keys of the configuration file that hold [`Tables`], and no settings.
+/// The keys of the configuration file, such as `[[apps]]`, that are read into [`Tables`] instead of settings.
 pub(crate) const TABLES: &[&str] = &[apps::KEY];
 
 settings! {

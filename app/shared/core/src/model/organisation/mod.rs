@@ -23,7 +23,8 @@ pub use unlocks::RecentUnlocks;
 
 use super::{Account, ChangeHistory, DeviceHandle, FactorId, FactorState, GroupId, Timestamp, secret};
 
-/// How many signed-out devices can wait for the deletion of their grants. One more ends all grants.
+/// How many signed-out devices can wait for the deletion of their grants. Beyond this limit, all of the
+/// account's grants are ended instead.
 const MAX_SIGNED_OUT_DEVICES: usize = 32;
 
 /// The part of an [`Account`] that only an organisation uses. It stays empty on a portal without applications, roles or
@@ -56,7 +57,7 @@ pub struct OrganisationData {
     /// Incremented to invalidate the grants of sign-ins that skipped the second factor in a trusted browser.
     #[serde(default)]
     pub trust_epoch: u64,
-    /// The devices whose grants have ended, until those are deleted.
+    /// The signed-out devices whose grants have yet to be deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub signed_out_devices: Vec<DeviceHandle>,
 }
@@ -97,12 +98,12 @@ impl OrganisationData {
         self.directory.as_ref()?.disabled_at
     }
 
-    /// Returns whether the account's entry is back, and the directory has left it to an admin to enable the account.
+    /// Returns whether the directory's entry is enabled again, but an administrator must still enable the account.
     pub fn awaits_enabling(&self) -> bool {
         self.directory.as_ref().is_some_and(|link| link.disabled_at.is_some() && link.entry.is_enabled())
     }
 
-    /// Lifts the directory's mark, if the entry is enabled.
+    /// Forgets that the directory has disabled the account, if its entry is enabled again.
     pub fn accept_return(&mut self) {
         if let Some(link) = self.directory.as_mut().filter(|link| link.entry.is_enabled()) {
             link.disabled_at = None;
@@ -152,9 +153,9 @@ impl OrganisationData {
         }
     }
 
-    /// Ends what depended on the `removed` factors: admin tokens, the owner's choice of console passkeys, the grants of
-    /// trusted browsers, and the levels of app passwords above `max_level`, which is the highest that the account can
-    /// still reach.
+    /// Ends what depended on the `removed` factors: admin tokens, the owner's choice of console passkeys, and the
+    /// grants of trusted browsers. It also lowers the app passwords to `max_level`, which is the highest level that the
+    /// account can still reach.
     pub(crate) fn revoke_for_factors(&mut self, removed: &[FactorId], max_level: u8, changes: &mut ChangeHistory) {
         if let Some(grant) = &mut self.role {
             for token in grant.tokens.extract_if(.., |token| removed.contains(&token.key)) {
@@ -171,8 +172,8 @@ impl OrganisationData {
 }
 
 impl Account {
-    /// Returns the name by which RADIUS clients know the account. With a directory, that is not the user name, which
-    /// stays when the entry is renamed.
+    /// Returns the name by which RADIUS clients know the account. This is the directory's login name if the account is
+    /// linked to an entry, and otherwise its user name.
     pub fn login_name(&self) -> Option<&str> {
         if self.organisation.directory.is_some() {
             self.organisation.directory_login_name()
