@@ -9,7 +9,7 @@ type CompanyScenario = (company: Company, checkpoint: (page: Page, state: string
  * Gives Carmen two passkeys, an authenticator app, two browsers with applications and an app password. Ends on her
  * security page, with the details of the first passkey open.
  */
-export async function fillSecurityPage(company: Company): Promise<Employee> {
+async function fillSecurityPage(company: Company): Promise<Employee> {
   company.addApplications("Calendar", "Chat", "Expenses", "Files", "Payroll", "Wiki");
   const carmen = await company.join(CARMEN);
   const passkey = await carmen.addICloudPasskey();

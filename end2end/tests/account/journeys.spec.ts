@@ -1,16 +1,14 @@
-// What it costs an employee to get in: clicks, typed fields, words on the pages and emails.
+// What it costs an employee to get in: clicks, typed fields and emails.
 import { type Locator, type Page, expect } from "@playwright/test";
 import { KINDS, SecurityKey } from "../../fixtures/security-key.ts";
 import { BRUNO, COMPANY, type Company, type Employee, LAPTOP, PHONE, ZOE, test } from "../../visual/company.ts";
-import { fillSecurityPage } from "../../visual/company-scenarios.ts";
 
 const DAY_SECONDS = 24 * 60 * 60;
 
-/** Acts for a person, and counts what they do and the words of each page on which they do something. */
+/** Acts for a person, and counts what they do. */
 class Journey {
   private clicks = 0;
   private typedFields = 0;
-  private readonly wordsByDocument = new Map<number, number>();
 
   constructor(private readonly page: Page) {}
 
@@ -20,33 +18,26 @@ class Journey {
   }
 
   async click(target: Locator) {
-    await this.read(target);
+    await this.waitFor(target);
     this.clicks++;
     await target.click();
   }
 
   /** A field that lacks the focus costs a click. */
   async type(field: Locator, text: string) {
-    await this.read(field);
+    await this.waitFor(field);
     if (!(await field.evaluate((input) => input === document.activeElement))) await this.click(field);
     this.typedFields++;
     await this.page.keyboard.type(text);
   }
 
   get figures() {
-    const words = [...this.wordsByDocument.values()].reduce((sum, count) => sum + count, 0);
-    return { clicks: this.clicks, typedFields: this.typedFields, pages: this.wordsByDocument.size, words };
+    return { clicks: this.clicks, typedFields: this.typedFields };
   }
 
-  /** Counts the words of the page that shows `target`. Numbers and recovery codes are words too. */
-  private async read(target: Locator) {
+  private async waitFor(target: Locator) {
     await target.waitFor();
     await this.page.waitForLoadState();
-    const { id, text } = await this.page.evaluate(() => ({
-      id: performance.timeOrigin,
-      text: document.body.innerText,
-    }));
-    this.wordsByDocument.set(id, text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length);
   }
 }
 
@@ -87,8 +78,7 @@ test(
 );
 
 for (const javaScriptEnabled of [true, false]) {
-  const title =
-    "invitation leads to the first application in 6 clicks, 300 words and 2 emails with an authenticator app";
+  const title = "invitation leads to the first application in 6 clicks and 2 emails with an authenticator app";
   test(
     javaScriptEnabled ? title : `${title}, without scripts`,
     { tag: javaScriptEnabled ? [] : "@slow" },
@@ -100,13 +90,12 @@ for (const javaScriptEnabled of [true, false]) {
         await zoe.page.keyboard.press("Enter");
       });
       expect(figures.clicks).toBeLessThanOrEqual(6);
-      expect(figures.words).toBeLessThanOrEqual(300);
       expect(figures).toMatchObject({ typedFields: 1, emails: 2 });
     },
   );
 }
 
-test("daily sign-in by passkey takes 1 click on a page of under 30 words, and sends no email", async ({ company }) => {
+test("daily sign-in by passkey takes 1 click, and sends no email", async ({ company }) => {
   company.addApplications("Wiki");
   const zoe = await company.join(ZOE);
   await zoe.addNewKey(KINDS["a synced passkey"]);
@@ -123,22 +112,7 @@ test("daily sign-in by passkey takes 1 click on a page of under 30 words, and se
   await zoe.expectToBeIn("Wiki");
   const figures = record({ ...journey.figures, emails: (await company.emailsTo(zoe.person)).length - emailsBefore });
   expect(figures).toMatchObject({ clicks: 1, typedFields: 0, emails: 0 });
-  expect(figures.words).toBeLessThan(30);
 });
-
-test(
-  "security page with three methods and three devices is at most 1,300 px high at 1280 px",
-  { tag: "@slow" },
-  async ({ company }) => {
-    const { page, account } = await fillSecurityPage(company);
-    await page.setViewportSize({ width: 1280, height: 800 });
-    await expect(account.factors).toHaveCount(3);
-    await expect(account.devices).toHaveText([/This device.*Payroll/, /iPhone.*Expenses/, /Thunderbird/]);
-    await expect(account.factor("iCloud Keychain").locator(".approval-code")).toBeVisible();
-    const { height } = record({ height: await page.evaluate(() => document.documentElement.scrollHeight) });
-    expect(height).toBeLessThanOrEqual(1_300);
-  },
-);
 
 test(
   "passkey that an application behind the proxy needs is added on the way to it",

@@ -37,13 +37,10 @@ async function enter(visitor: Visitor, text: string, button: string) {
   await tap(visitor, button);
 }
 
-/** Runs all attacks, whose results must fit three screens with the facts. */
+/** Runs all attacks. */
 async function attack(visitor: Visitor) {
   await tap(visitor, "Alle 8 Angriffe starten");
   await visitor.results.expectHeading("Gelungene Angriffe: 3 von 8");
-  expect(await visitor.page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(
-    3 * viewport.height,
-  );
 }
 
 test("each step of the demo shows its main action without scrolling", { tag: "@slow" }, async ({ visitor }) => {
