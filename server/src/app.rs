@@ -18,7 +18,7 @@ use postern_backup::{OpenError, StoreState, Timekeeper};
 use postern_backup_files::{BackupDirectory, BackupHealth, BackupSchedule, BackupSource, VaultReader};
 use postern_checks::{Checker, Serving};
 use postern_cli::CommandServices;
-use postern_config::{AdminCredentials, CertificateSource, Config, Mail};
+use postern_config::{AdminCredentials, CertificateSource, Config, HAS_ORGANISATION, Mail};
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_core::model::Timestamp;
@@ -451,7 +451,10 @@ async fn open_services(
 pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     let keys = config.required_master_keys()?;
     let store = config.store().open().await?;
-    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, SystemClock.now()).await? {
+    let now = SystemClock.now();
+    // This comes first, because the advice to upgrade would not help a build that refuses the store.
+    postern_backup::check_build(&*store.store(), HAS_ORGANISATION, now).await?;
+    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, now).await? {
         bail!("the store is empty; start the server first");
     }
 

@@ -2,7 +2,7 @@
 
 use postern_admin::checks::Severity::{Advice, Good};
 use postern_admin::checks::{Check, Finding};
-use postern_config::{Config, MasterKeys, PublicOrigin};
+use postern_config::{Config, HAS_ORGANISATION, MasterKeys, PublicOrigin};
 use postern_core::rules::{Availability, SignUp};
 
 use crate::commands::is_world_writable;
@@ -38,13 +38,18 @@ fn check_origin(origin: &PublicOrigin) -> Finding {
 fn check_public_access(config: &Config) -> Finding {
     let features = config.settings.features;
     let is_public = |availability| availability == Availability::Everyone;
+    let in_demo = if HAS_ORGANISATION {
+        "read the demo's emails and enter its admin console (smtp.url is not set)"
+    } else {
+        "read the demo's emails (smtp.url is not set)"
+    };
     let abilities = [
         (config.settings.sign_up == SignUp::Open, "create an account (sign_up)"),
         (is_public(features.walkthrough), "use the walkthrough (features.walkthrough)"),
         (is_public(features.vault), "create a vault (features.vault)"),
         (is_public(features.quorum), "create a quorum (features.quorum)"),
         (is_public(features.mfa_api) && config.gateway_key.is_none(), "request an API key (features.mfa_api)"),
-        (config.is_demo(), "read the demo's emails and enter its admin console (smtp.url is not set)"),
+        (config.is_demo(), in_demo),
     ];
     let abilities: Vec<_> =
         abilities.into_iter().filter_map(|(is_possible, text)| is_possible.then_some(text)).collect();

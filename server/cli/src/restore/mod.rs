@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use postern_backup::{
-    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_outdated, is_too_old, undo_move,
+    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, check_build, is_outdated, is_too_old,
+    undo_move,
 };
 use postern_backup_files::{Bucket, is_journal, list_backups, parent_dir, write_offline_backup};
 use postern_config::{Config, HAS_ORGANISATION, NEEDS_ORGANISATION};
@@ -78,7 +79,9 @@ pub struct RestoreArgs {
 pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) -> Result<()> {
     let now = SystemClock.now();
     let Some(path) = &args.file else {
-        undo_move(&*config.store().open().await?.store(), now).await?;
+        let store = config.store().open().await?;
+        check_build(&*store.store(), HAS_ORGANISATION, now).await?;
+        undo_move(&*store.store(), now).await?;
         outln!("The store can be opened again. Delete the backup that was made with --move.");
         return Ok(());
     };
@@ -140,6 +143,13 @@ struct Restore<'a> {
 
 impl Restore<'_> {
     async fn plan(&self, snapshot: Snapshot, existing: Option<&dyn Store>) -> Result<RestorePlan> {
+        // Other errors are those of a damaged store, which a restore must be able to replace.
+        if let Some(store) = existing
+            && let Err(error @ OpenError::UsedByOrganisation) = check_build(store, HAS_ORGANISATION, self.now).await
+        {
+            bail!(error);
+        }
+
         let old_store = existing.filter(|_| !self.args.discard_newer);
         // The revocations in such a store cannot be read, and would be lost. The plan deals with a damaged store.
         if let Some(store) = old_store
@@ -377,9 +387,10 @@ fn print_report(report: &RestoreReport, as_of: Timestamp) {
          - Removed applications, their replaced secrets, and OpenID Connect signing keys that were rotated are in use \
          again.\n\
          Repeat these changes before you start the portal, so that people who have left get no access and no email.\n\
-         `{}` shows the current state, as do `api-keys list` and `apps list`.",
+         `{}` shows the current state, as {}.",
         report.accounts_from_backup,
-        launch::command("accounts list")
+        launch::command("accounts list"),
+        if HAS_ORGANISATION { "do `api-keys list` and `apps list`" } else { "does `api-keys list`" }
     );
     if !report.used_newer_store {
         outln!("Accounts that were created later are lost, and their addresses are free for sign-up.");
