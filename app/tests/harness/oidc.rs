@@ -48,8 +48,8 @@ pub async fn register(app: &TestApp, clients: &[Client]) {
     declare(app, GateSettings::default(), clients).await;
 }
 
-/// Declares the rules of forward auth and the applications, as the configuration files do. All stores get the same signing
-/// keys, because generating an RSA key is slow.
+/// Declares the rules of forward auth and the applications, as the configuration files do. All stores get the same
+/// signing keys, because generating an RSA key is slow.
 pub async fn declare(app: &TestApp, gate: GateSettings, clients: &[Client]) {
     static KEYS: OnceCell<Vec<u8>> = OnceCell::const_new();
     let key = Key::new(Key::identity_slot("oidc"), "oidc-keys");

@@ -1,4 +1,5 @@
-//! Integration tests of the factors and signing in, the walkthrough, the sample company, the MFA API, the vault and quorums.
+//! Integration tests of the factors and signing in, the walkthrough, the sample company, the MFA API, the vault and
+//! quorums.
 //!
 //! These tests are separate from `tests/integration`, so that compiling either binary takes less than 2 GiB of memory.
 

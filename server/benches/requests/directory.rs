@@ -85,7 +85,7 @@ async fn measure_store(store: &str, mut postern: Postern, directory: &LargeDirec
 /// The portal before it has a directory.
 struct Baseline {
     api: DirectoryApi,
-    gate_requests: Vec<RequestSequence>,
+    auth_requests: Vec<RequestSequence>,
     /// Of forward auth, in milliseconds.
     p99: f64,
     peak_mb: f64,

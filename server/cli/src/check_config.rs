@@ -13,7 +13,6 @@ use postern_platform::telemetry::format_error_chain;
 use super::check::{check_writable, probe_mail, probe_store};
 use super::doctor;
 use crate::commands::Connection;
-use crate::{launch, organisation};
 use crate::output::outln;
 use crate::startup::shadowing_address;
 use crate::{launch, organisation};

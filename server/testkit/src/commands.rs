@@ -156,8 +156,8 @@ impl Postern {
         store.finish(job.id).await.expect("a store");
         let key = mfa_api.list().await.expect("a list").remove(0).key;
         let secret = mfa_api.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
-        let caller = mfa_api.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");
-        caller.totp().begin(Setting::default(), None, None).await.expect("a user");
+        let authenticated = mfa_api.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");
+        authenticated.totp().begin(Setting::default(), None, None).await.expect("a user");
         drop((mfa_api, store));
         (self, key, secret)
     }

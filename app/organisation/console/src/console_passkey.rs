@@ -94,7 +94,7 @@ async fn verify_key(id: Text, answer: SecretText) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/console-passkey/confirm", protocol = HtmlForm<PasskeyService>)]
-async fn confirm_key(id: Text, answer: SecretText) -> UiResult {
+async fn confirm_console_passkey(id: Text, answer: SecretText) -> UiResult {
     let me: SignedIn = extract().await?;
     let passkeys = ConfirmConsolePasskey::state();
 

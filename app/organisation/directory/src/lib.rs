@@ -15,8 +15,8 @@
 //! | `records`, `tables` | what is stored, and under which keys |
 //! | `text` | makes text from a directory safe to print |
 //!
-//! Tests are beside the code, and in `app/tests/integration/organisation/directory`, `server/tests/system/organisation/directory` and
-//! `end2end/tests/directory`.
+//! Tests are beside the code, and in `app/tests/integration/organisation/directory`,
+//! `server/tests/system/organisation/directory` and `end2end/tests/directory`.
 
 #[macro_use]
 extern crate postern_identity;

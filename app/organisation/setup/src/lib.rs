@@ -11,7 +11,8 @@
 //! | `service` | the steps, and the commit that creates the account |
 //! | `pages` | one page for each step |
 //!
-//! Tests are in `app/tests/integration/organisation/management/setup_link.rs` and `server/tests/http/organisation/console/setup.rs`.
+//! Tests are in `app/tests/integration/organisation/management/setup_link.rs` and
+//! `server/tests/http/organisation/console/setup.rs`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

@@ -11,7 +11,8 @@
 //! | [`oidc`] | the OpenID provider |
 //! | [`radius`] | codes over RADIUS, for SSH servers and VPNs |
 //!
-//! Tests are beside the code, and in `app/tests/integration/organisation/sso`, `server/tests/http/organisation/sso` and `end2end/tests/sso`.
+//! Tests are beside the code, and in `app/tests/integration/organisation/sso`, `server/tests/http/organisation/sso` and
+//! `end2end/tests/sso`.
 
 // Leptos view types nest deeper than the default limit.
 #![recursion_limit = "256"]

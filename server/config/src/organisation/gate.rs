@@ -19,7 +19,8 @@ use crate::parse;
 
 settings! {
     struct GateSection {
-        /// TOML file with access rules for forward auth, besides the stored applications. Forward auth denies all other hosts.
+        /// TOML file with access rules for forward auth, besides the stored applications. Forward auth denies all other
+        /// hosts.
         file: Option<TomlFile> = optional("gate.rules_file", |path| TomlFile::read(&parse::file(path)?)),
         /// Domains whose hosts share one gate cookie below level 3. Each of them can then open the others as its visitors.
         cookie_domains: Vec<String> = list("gate.cookie_domains", parse::host_name),

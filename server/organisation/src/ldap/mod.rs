@@ -12,7 +12,8 @@
 //!
 //! This module implements the port of `postern-directory`. It never sees an account or a store.
 //!
-//! Tests are beside the code, and in `server/tests/integration/ldap.rs` and `server/tests/system/organisation/directory`.
+//! Tests are beside the code, and in `server/tests/integration/ldap.rs` and
+//! `server/tests/system/organisation/directory`.
 
 mod active_directory;
 mod attributes;

@@ -1,6 +1,5 @@
 //! What the account pages show of an application that uses RADIUS: the tile, how to connect, refusals and lockouts.
 
-use postern_applications::lockout;
 use postern_applications::ApplicationFields;
 use postern_applications::lockout;
 use postern_core::model::FAILURES_FOR_LOCKOUT;

@@ -18,7 +18,7 @@ async fn search_finds_operations_and_errors_that_have_every_word() {
     let mut browser = new_portal().await.browser().await;
     for (query, expected) in [
         ("TOTP+/Validate", "/api/docs/totp-for-services#validateClientTotp"),
-        ("drift+unlock", "/api/docs/totp-for-services#validateClientTotp"),
+        ("drift+unblock", "/api/docs/totp-for-services#validateClientTotp"),
         ("urn:postern:no-vault", "/api/docs/errors#no-vault-404"),
     ] {
         let page = browser.get(&format!("/api/docs/search?q={query}")).await;

@@ -6,7 +6,7 @@
 //!    application removed, an API key disabled, and a factor throttled.
 //! 3. A day later, `postern upgrade` of 0.2.0 converted the store.
 //! 4. `postern upgrade` of 0.4.0 brought it to version 9, and that of 0.6.0 to version 11. No portal has served it
-//! since.
+//!    since.
 
 use reqwest::Method;
 use serde::Deserialize;

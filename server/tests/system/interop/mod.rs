@@ -1,5 +1,6 @@
 //! Interoperability with third-party programs: Python (soft-webauthn, fido2), oathtool and zbarimg for `/api/v1/mfa`;
-//! age and curl for `/api/v1/quorum`; `open2fa` for `/api/v1/vault`; nginx, Caddy, Traefik and HAProxy for forward auth.
+//! age and curl for `/api/v1/quorum`; `open2fa` for `/api/v1/vault`; nginx, Caddy, Traefik and HAProxy for forward
+//! auth.
 
 mod acme;
 mod bucket;

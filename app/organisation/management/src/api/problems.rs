@@ -1,5 +1,6 @@
 //! The sets of problem types that the routes respond with.
 
+#[allow(clippy::wildcard_imports, reason = "the sets name most of the types")]
 use postern_admin::problems::*;
 use postern_web::api::problem_kind::{
     ADDRESS_TAKEN, ALREADY_ENROLLED, BAD_SETTING, HOST, STORE_UNAVAILABLE, TOO_MANY_REFUSALS,

@@ -77,8 +77,8 @@ impl RefusedForm {
 
     /// Returns whether a step-up keeps the whole body apart, because `echoed` lacks some of it.
     ///
-    /// Only the console's forms are kept like this. Most of them need an assertion each time, so a form with a file or a
-    /// long list could never be saved if it had to be filled in again afterwards.
+    /// Only the console's forms are kept like this. Most of them need an assertion each time, so a form with a file or
+    /// a long list could never be saved if it had to be filled in again afterwards.
     pub(super) fn is_sealed(&self) -> bool {
         !self.has_all_fields && self.page.is_admin() && !self.is_page()
     }

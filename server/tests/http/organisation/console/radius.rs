@@ -1,6 +1,5 @@
 //! Applications that use RADIUS.
 
-use postern_applications::lockout;
 use postern_applications::ApplicationFields;
 use postern_applications::lockout;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, Role};

@@ -440,7 +440,7 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/passkey", "missing", &[("answer", "")]),
                 ("/forms/account/passkey", "malformed", &[("answer", "{}")]),
                 ("/forms/account/remove", "gone", &[("factor", "x")]),
-                ("/forms/account/fingerprint", "missing", &[]),
+                ("/forms/account/approval-code", "missing", &[]),
                 ("/forms/account/console-passkey/verify", "gone", &[("id", "x")]),
                 ("/forms/account/console-passkey/confirm", "gone", &[("id", "x")]),
                 ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),

@@ -98,7 +98,7 @@ pub async fn gate_cookie(browser: &Visitor, url: &str) -> forward_auth::Result<S
 }
 
 /// Asks forward auth about a request, as a proxy does.
-pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]) -> gate::Result<Identity> {
+pub async fn check(app: &TestApp, method: &str, url: &str, host_cookies: &[&str]) -> forward_auth::Result<Identity> {
     let target: Target = url.parse().expect(url);
     let method = Method::parse(method).expect(method);
     app.portal
