@@ -1,4 +1,4 @@
-//! What directory runs cost with many people in slapd, and what the first one costs forward auth.
+//! Measures directory runs with many people in slapd, and how much the first run slows down forward auth.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -51,7 +51,8 @@ pub async fn measure_history(store: StoreKind) {
     }
 }
 
-/// Prints a row that compares forward auth with one stored application and with [`STORED_APPLICATIONS`].
+/// Prints a row with the speed of forward auth when the store has one application, and when it has
+/// [`STORED_APPLICATIONS`].
 pub async fn measure_applications(store: StoreKind) {
     let (one, request_to_one) = start_with_applications(store, 1).await;
     let (many, request_to_many) = start_with_applications(store, STORED_APPLICATIONS).await;

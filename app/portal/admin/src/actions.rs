@@ -38,7 +38,7 @@ impl AccountOperation {
     }
 }
 
-/// What an action has to report.
+/// The result of an action on an account, which the console, the API or the command line then shows.
 #[derive(Debug)]
 pub enum ActionOutcome {
     Done,

@@ -16,7 +16,7 @@ use super::records::AuthenticatedKey;
 use super::tables::UserKind;
 use super::user::ApiKeyUser;
 
-/// Caller-supplied parameters for a WebAuthn registration.
+/// The parameters that a service supplies for a WebAuthn registration.
 #[derive(Clone, Debug)]
 pub struct CeremonyParams {
     /// The relying party that the new credential is bound to.
@@ -40,7 +40,7 @@ impl CredentialId {
     }
 }
 
-/// A user's security key, with the times of its registration and last use.
+/// A user's passkey, with the times of its registration and last use.
 #[derive(Debug)]
 pub struct RegisteredPasskey {
     pub(super) key: State,

@@ -112,7 +112,7 @@ impl From<AccountsCommand> for Request {
     }
 }
 
-/// Returns the checks of the directory and the applications, which the portal runs with its own.
+/// Returns the health checks of the directory and the applications, which run together with those of the portal.
 pub fn monitored_checks(services: &OrganisationServices) -> Vec<FurtherCheck> {
     postern_organisation::checks::monitored(&services.management)
 }

@@ -25,7 +25,7 @@ pub struct DirectorySummary {
     pub problems: Vec<EntryProblem>,
 }
 
-/// What the portal reports during a run.
+/// A message that the portal sends to the command while a directory run is in progress.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RunMessage {

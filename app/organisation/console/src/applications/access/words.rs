@@ -34,7 +34,7 @@ pub fn who_names(application: &ApplicationView, rule: Option<&PathRuleFields>) -
     who.iter().map(|entry| entry_label(application, entry)).collect()
 }
 
-/// Shows the [`who_names`] as tags.
+/// Shows who may open an application, with one tag for each of the [`who_names`].
 pub fn who_tags(application: &ApplicationView, rule: Option<&PathRuleFields>) -> AnyView {
     let names = who_names(application, rule);
     if names.is_empty() { t!("console-access-nobody").into_any() } else { view! { <Tags names /> }.into_any() }
