@@ -399,7 +399,7 @@ async fn load_or_generate_keys(config: &Config, store: &OpenStore, platform: &Pl
     if config.is_demo() {
         postern_backup::check_not_portal(&*store.store(), platform.clock.now()).await?;
     }
-    match postern_backup::check(&*store.store(), &[], None, platform.clock.now()).await {
+    match postern_backup::check(&*store.store(), &[], None, HAS_ORGANISATION, platform.clock.now()).await {
         Ok(_) => Ok(config.master_keys(&*platform.entropy)?),
         Err(OpenError::NoMasterKey) => Err(config.missing_master_key_error().into()),
         Err(error) => Err(error.into()),
@@ -452,9 +452,7 @@ pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     let keys = config.required_master_keys()?;
     let store = config.store().open().await?;
     let now = SystemClock.now();
-    // This comes first, because the advice to upgrade would not help a build that refuses the store.
-    postern_backup::check_build(&*store.store(), HAS_ORGANISATION, now).await?;
-    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, now).await? {
+    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, HAS_ORGANISATION, now).await? {
         bail!("the store is empty; start the server first");
     }
 

@@ -60,7 +60,7 @@ pub async fn probe_store(config: &Config) -> Result<String> {
         }
     }
 
-    let state = postern_backup::check(store, &master_keys, expected.as_deref(), now).await?;
+    let state = postern_backup::check(store, &master_keys, expected.as_deref(), HAS_ORGANISATION, now).await?;
     if is_embedded {
         check_not_behind(config, store, &master_keys).await?;
     }

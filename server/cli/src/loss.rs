@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use anyhow::{Result, bail};
-use postern_backup::{BackupSealer, OpenError, StoreState, check_build};
+use postern_backup::{BackupSealer, OpenError, StoreState};
 use postern_backup_files::find_later_changes;
 use postern_config::{Config, HAS_ORGANISATION};
 use postern_core::port::{Clock as _, Store};
@@ -38,8 +38,7 @@ pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
         let store = &*open_store.store();
         let keys = config.existing_master_keys()?;
         let now = SystemClock.now();
-        check_build(store, HAS_ORGANISATION, now).await?;
-        let needs_upgrade = match postern_backup::check(store, &keys, None, now).await {
+        let needs_upgrade = match postern_backup::check(store, &keys, None, HAS_ORGANISATION, now).await {
             Ok(StoreState::Empty) => bail!("the store is empty: restore a backup, or start the portal"),
             Ok(StoreState::Initialized { .. }) => false,
             Err(OpenError::NeedsUpgrade) => true,

@@ -20,9 +20,9 @@ impl StartConditions {
     pub async fn load(store: &dyn Store, now: Timestamp) -> Result<Self, StoreError> {
         Ok(Self {
             master_key_ids: required_key_ids(store, now).await?,
-            admits_demo: check_not_portal(store, now).await.is_ok(),
-            admits_portal: check_not_demo(store, now).await.is_ok(),
-            needs_organisation: check_build(store, false, now).await.is_err(),
+            admits_demo: has_passed(check_not_portal(store, now).await)?,
+            admits_portal: has_passed(check_not_demo(store, now).await)?,
+            needs_organisation: !has_passed(check_build(store, false, now).await)?,
         })
     }
 
@@ -40,5 +40,13 @@ impl StartConditions {
 
         let sealer = Sealer::new(master_keys).ok_or(OpenError::NoMasterKey)?;
         check_key_ids(self.master_key_ids, &sealer)
+    }
+}
+
+/// Returns whether a check has passed. An outage of the store is an error, because it says nothing about the check.
+fn has_passed(check: Result<(), OpenError>) -> Result<bool, StoreError> {
+    match check {
+        Err(OpenError::Store(error)) => Err(error),
+        check => Ok(check.is_ok()),
     }
 }

@@ -140,6 +140,27 @@ fn settings_and_commands_of_an_organisation_name_the_feature() {
     }
 }
 
+/// The small build has to list these commands by name, because their definitions are not compiled into it.
+#[test]
+fn every_command_that_only_the_full_build_has_names_the_feature() {
+    let full = Postern::without_store();
+    let small = small(Postern::without_store());
+
+    for parent in [&[][..], &["accounts"]] {
+        let commands = |postern: &Postern| -> BTreeSet<String> {
+            let (_, help) = postern.run(&[parent, &["--help"]].concat(), &[], &[]);
+            let names = help.lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
+            names.filter(|name| name.starts_with(|first: char| first.is_ascii_lowercase())).map(str::to_owned).collect()
+        };
+        let missing = &commands(&full) - &commands(&small);
+
+        assert!(!missing.is_empty(), "{parent:?}");
+        for command in missing {
+            assert_names_feature(&small, &[parent, &[command.as_str()]].concat(), &[]);
+        }
+    }
+}
+
 fn new_browser(process: &Process) -> Browser {
     Browser::new(process.address, &process.origin())
 }

@@ -36,8 +36,7 @@ pub async fn open_store(
     if !settings.is_demo {
         check_not_demo(store, now).await?;
     }
-    check_build(store, settings.has_organisation, now).await?;
-    let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
+    let state = check(store, masters, settings.expected_store.as_deref(), settings.has_organisation, now).await?;
 
     let version_key = version_key();
     let version = load_or_create(store, &version_key, current_stamp, now).await?.value;
@@ -124,17 +123,22 @@ pub enum StoreState {
     Initialized { identity: String },
 }
 
-/// Validates a store without modifying it. `expected` is the previously seen store ID, if any.
+/// Validates a store without modifying it. `expected` is the previously seen store ID, if any, and
+/// `has_organisation` says whether this is the full build.
 ///
 /// # Errors
 ///
-/// Fails on a version, identity or master key mismatch, or if an identity record is missing.
+/// Fails if the store needs the full build, on a version, identity or master key mismatch, or if an identity record is
+/// missing.
 pub async fn check(
     store: &dyn Store,
     masters: &[MasterBytes],
     expected: Option<&str>,
+    has_organisation: bool,
     now: Timestamp,
 ) -> Result<StoreState, OpenError> {
+    // The build comes first, because the advice to upgrade would not help a build that refuses the store.
+    check_build(store, has_organisation, now).await?;
     check_layout(store, now).await?;
     check_identity(store, Sealer::new(masters).as_ref(), expected, now).await
 }

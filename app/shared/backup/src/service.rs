@@ -21,7 +21,7 @@ use super::demo::{check_not_demo, check_not_portal, write_marker};
 use super::master_keys::{has_newest, list_key, register_newest};
 use super::open::{StoreIdentity, is_canary};
 use super::organisation::{self, check_build};
-use super::tables::{organisation_marker, portal_marker};
+use super::tables::portal_marker;
 use super::version::{OpenError, Stamp, State};
 
 /// How long readiness checks fail after a wiped store is detected.
@@ -164,12 +164,12 @@ impl Maintenance {
         {
             return Err(NotReady::UsedByPortal);
         }
-        if !self.identity.backend.settings.has_organisation
-            && store.load(&organisation_marker(), self.identity.backend.now()).await?.is_some()
+        match check_build(&**store, self.identity.backend.settings.has_organisation, self.identity.backend.now()).await
         {
-            return Err(NotReady::UsedByOrganisation);
+            Ok(()) => self.check_identity().await,
+            Err(OpenError::Store(error)) => Err(error.into()),
+            Err(_) => Err(NotReady::UsedByOrganisation),
         }
-        self.check_identity().await
     }
 
     /// Verifies the identity records, rewrites any that are missing and re-registers the current master key.

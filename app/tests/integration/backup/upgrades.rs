@@ -129,7 +129,7 @@ async fn upgrade_that_is_interrupted_at_any_call_keeps_the_store_closed_and_can_
     }
 
     assert_eq!(half_migrated, 3, "after each of two writes and one deletion");
-    postern_backup::check(&*app.store, &masters(&[1]), None, app.now()).await.expect("an open store");
+    postern_backup::check(&*app.store, &masters(&[1]), None, true, app.now()).await.expect("an open store");
 }
 
 #[tokio::test]

@@ -4,7 +4,7 @@ use anyhow::Result;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_backup::StoreState;
-use postern_config::Config;
+use postern_config::{Config, HAS_ORGANISATION};
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 
@@ -40,7 +40,9 @@ pub(super) async fn run_here(portal: &dyn Portal, config: &Config) -> Result<Opt
 
     let store = config.store().open().await?;
     let keys = config.existing_master_keys()?;
-    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, SystemClock.now()).await? {
+    if let StoreState::Empty =
+        postern_backup::check(&*store.store(), &keys, None, HAS_ORGANISATION, SystemClock.now()).await?
+    {
         return Ok(None);
     }
 
