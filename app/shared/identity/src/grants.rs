@@ -95,7 +95,7 @@ impl Device {
 /// A browser or a program that is signed in to an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeviceView {
-    /// The id, by which the device is signed out.
+    /// The id of the device. Pass it to the route that signs a device out.
     pub id: String,
     /// `browser` or `program`.
     pub kind: String,

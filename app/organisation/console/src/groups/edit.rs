@@ -11,7 +11,7 @@ const EDIT: Page = paths::EDIT_GROUP;
 pub fn routes() -> Router<Console> {
     Router::new()
         .route(NEW.path(), get(load_new))
-        .route(EDIT.path(), get(load_edit))
+        .route(EDIT.path(), get(load_edit_page))
         .merge(form::<CreateGroup>(NEW).summary(summarize_create))
         .merge(form::<ChangeGroup>(EDIT).summary(summarize_change))
 }
@@ -21,7 +21,7 @@ async fn load_new(admin: Management, frame: Frame) -> UiResult {
     Ok(page_reply(t!("console-create-group"), new_view(frame)))
 }
 
-async fn load_edit(admin: Management, frame: Frame) -> UiResult {
+async fn load_edit_page(admin: Management, frame: Frame) -> UiResult {
     admin.require(ManageAccounts)?;
     Ok(page_reply(t!("console-edit-group"), edit_view(frame, requested_group(&admin).await?)))
 }

@@ -19,7 +19,7 @@ pub fn routes() -> Router<Console> {
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let action = query("action").as_deref().and_then(change::parse_action);
     let action = action.ok_or(AdminRefusal::Invalid(Field::Action))?;
-    let context = PersonContext::load_to_change(&admin, frame, action.permission()).await?;
+    let context = PersonContext::load_with_permission(&admin, frame, action.permission()).await?;
     let keys = if matches!(action, AccountAction::Disable | AccountAction::Delete) {
         let id = parse(&context.account().id, Field::Id)?;
         admin.api_keys().depending_on(&[id]).await?

@@ -32,7 +32,7 @@ impl PersonContext {
     }
 
     /// Like [`Self::load`], for a page with a form that needs this permission.
-    pub async fn load_to_change(admin: &Management, frame: Frame, permission: Permission) -> Result<Self> {
+    pub async fn load_with_permission(admin: &Management, frame: Frame, permission: Permission) -> Result<Self> {
         let context = Self::load(admin, frame).await?;
         require_to_change(admin, context.account().role.is_some(), permission)?;
         Ok(context)

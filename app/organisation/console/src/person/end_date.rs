@@ -20,7 +20,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    let context = PersonContext::load_with_permission(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
 

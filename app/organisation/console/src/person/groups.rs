@@ -14,7 +14,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    let context = PersonContext::load_to_change(&admin, frame, ManageAccounts).await?;
+    let context = PersonContext::load_with_permission(&admin, frame, ManageAccounts).await?;
     let groups = admin.groups().list().await?;
     Ok(view(&context, groups).into_reply())
 }

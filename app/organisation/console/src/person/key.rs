@@ -21,7 +21,7 @@ pub fn offers_approval(context: &PersonContext) -> bool {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    let context = PersonContext::load_with_permission(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
 

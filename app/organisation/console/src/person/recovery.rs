@@ -23,7 +23,7 @@ pub fn is_offered(context: &PersonContext) -> bool {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    let context = PersonContext::load_with_permission(&admin, frame, SupportAccounts).await?;
     if is_offered(&context) {
         return Ok(view(&context).into_reply());
     }

@@ -15,7 +15,7 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    let context = PersonContext::load_to_change(&admin, frame, ManageRoles).await?;
+    let context = PersonContext::load_with_permission(&admin, frame, ManageRoles).await?;
     Ok(view(&context).into_reply())
 }
 

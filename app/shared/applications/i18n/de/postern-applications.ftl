@@ -17,7 +17,7 @@ application-expects-level = Erlaubt ist 1, 2 oder 3.
 application-expects-fresh = Erlaubt ist eine Dauer von 30s bis 30d, zum Beispiel 10m.
 application-expects-send-groups = Erlaubt sind bis zu { $count } Einträge wie staff, it=admin oder *=user. Ein Name hat bis zu { $length } Bytes und kein Komma.
 application-expects-who = Erlaubt sind bis zu 50 Einträge, jeweils eine E-Mail-Adresse, @domain, group:name oder everyone.
-application-expects-algorithm = Erlaubt ist RS256 oder ES256.
+application-expects-algorithm = Der Signaturalgorithmus muss RS256 oder ES256 sein.
 application-expects-description = Erlaubt sind bis zu 200 Zeichen in einer Zeile.
 application-expects-level-from = Erlaubt ist ein künftiger Tag wie 2027-03-22, zusammen mit einer strengeren Stufe als der aktuellen.
 application-expects-radius-clients = Erlaubt sind 1 bis 50 IP-Adressen oder Bereiche wie 192.0.2.7 oder 10.0.0.0/24.

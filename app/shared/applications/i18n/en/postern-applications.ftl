@@ -17,7 +17,7 @@ application-expects-level = It takes 1, 2 or 3.
 application-expects-fresh = It takes a duration from 30s to 30d, such as 10m.
 application-expects-send-groups = It takes up to { $count } entries such as staff, it=admin or *=user. A name has up to { $length } bytes and no comma.
 application-expects-who = It takes up to 50 entries, each an email address, @domain, group:name or everyone.
-application-expects-algorithm = It takes RS256 or ES256.
+application-expects-algorithm = The signing algorithm must be RS256 or ES256.
 application-expects-description = It takes up to 200 characters on one line.
 application-expects-level-from = It takes a future day such as 2027-03-22, and a level that is stricter than the current one.
 application-expects-radius-clients = It takes 1 to 50 IP addresses or ranges, such as 192.0.2.7 or 10.0.0.0/24.

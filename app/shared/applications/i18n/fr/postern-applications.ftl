@@ -17,7 +17,7 @@ application-expects-level = Ce champ accepte 1, 2 ou 3.
 application-expects-fresh = Ce champ accepte une durée de 30s à 30d, par exemple 10m.
 application-expects-send-groups = Ce champ accepte jusqu’à { $count } entrées, par exemple staff, it=admin ou *=user. Un nom a au plus { $length } octets, sans virgule.
 application-expects-who = Ce champ accepte jusqu’à 50 entrées, chacune étant une adresse e-mail, @domain, group:name ou everyone.
-application-expects-algorithm = Ce champ accepte RS256 ou ES256.
+application-expects-algorithm = L’algorithme de signature doit être RS256 ou ES256.
 application-expects-description = Ce champ accepte jusqu’à 200 caractères sur une ligne.
 application-expects-level-from = Ce champ accepte une date future, par exemple 2027-03-22, avec un niveau plus strict que le niveau actuel.
 application-expects-radius-clients = Ce champ accepte 1 à 50 adresses IP ou plages, par exemple 192.0.2.7 ou 10.0.0.0/24.
