@@ -161,6 +161,8 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         "/.well-known/passkey-endpoints",
         "/.well-known/change-password",
         "/vault/offline",
+        "/vault/markup",
+        "/vault/dialogs",
         "/vault/age-worker.js",
         "/vault-worker.js",
         "/vault.webmanifest",

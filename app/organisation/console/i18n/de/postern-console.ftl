@@ -1681,6 +1681,7 @@ console-event-factor-removed = { $actor } hat die Anmeldemethode { $name } von {
 console-event-own-factor-removed = { $actor } hat die eigene Anmeldemethode { $name } entfernt.
 console-event-factor-renamed = { $actor } hat eine Anmeldemethode in { $name } umbenannt.
 console-event-vault-linked = { $actor } hat { $name } mit einem Tresor verknüpft.
+console-event-vault-unlinked = { $actor } verwendet { $name } nicht mehr zum Entsperren eines Tresors.
 console-event-factor-throttled = Die Anmeldung als { $subject } mit { $method } wurde nach mehreren Fehlversuchen verzögert.
 console-event-factor-verified = { $actor } hat die eigene Identität mit { $method } bestätigt.
 console-event-factors-reset = { $actor } hat alle Anmeldemethoden von { $subject } entfernt.

@@ -1683,6 +1683,7 @@ console-event-factor-removed = { $actor } removed the sign-in method { $name } o
 console-event-own-factor-removed = { $actor } removed their sign-in method { $name }.
 console-event-factor-renamed = { $actor } renamed a sign-in method to { $name }.
 console-event-vault-linked = { $actor } linked { $name } to a vault.
+console-event-vault-unlinked = { $actor } stopped using { $name } to unlock a vault.
 console-event-factor-throttled = Signing in as { $subject } with { $method } was slowed down after several failed attempts.
 console-event-factor-verified = { $actor } confirmed their identity with { $method }.
 console-event-factors-reset = { $actor } removed all sign-in methods of { $subject }.

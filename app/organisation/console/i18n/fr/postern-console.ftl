@@ -1682,6 +1682,7 @@ console-event-factor-removed = { $actor } a supprimé la méthode de connexion {
 console-event-own-factor-removed = { $actor } a supprimé sa méthode de connexion { $name }.
 console-event-factor-renamed = { $actor } a renommé une méthode de connexion en { $name }.
 console-event-vault-linked = { $actor } a associé { $name } à un coffre.
+console-event-vault-unlinked = { $actor } n’utilise plus { $name } pour déverrouiller un coffre.
 console-event-factor-throttled = La connexion au compte de { $subject } avec { $method } a été ralentie après plusieurs tentatives infructueuses.
 console-event-factor-verified = { $actor } a confirmé son identité avec { $method }.
 console-event-factors-reset = { $actor } a supprimé toutes les méthodes de connexion de { $subject }.

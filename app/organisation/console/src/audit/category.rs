@@ -71,6 +71,7 @@ impl Category {
             | Action::FactorRemoved
             | Action::FactorRenamed
             | Action::VaultLinked
+            | Action::VaultUnlinked
             | Action::FactorsReset
             | Action::HardwareTokenAssigned
             | Action::HardwareTokenDeleted

@@ -112,6 +112,7 @@ fn template(event: &AuditEvent) -> String {
         Action::FactorRemoved => with_slots!("console-event-factor-removed", actor, name, subject),
         Action::FactorRenamed => with_slots!("console-event-factor-renamed", actor, name),
         Action::VaultLinked => with_slots!("console-event-vault-linked", actor, name),
+        Action::VaultUnlinked => with_slots!("console-event-vault-unlinked", actor, name),
         Action::FactorThrottled => with_slots!("console-event-factor-throttled", subject, method),
         Action::FactorVerified => with_slots!("console-event-factor-verified", actor, method),
         Action::FactorsReset => with_slots!("console-event-factors-reset", actor, subject),

@@ -149,6 +149,8 @@ pub enum EventKind {
     ApiKeyCreated,
     /// A passkey was linked to a vault.
     VaultLinked,
+    /// A passkey stopped opening a vault.
+    VaultUnlinked,
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
@@ -250,6 +252,7 @@ impl EventKind {
             Self::Passed
             | Self::Renamed
             | Self::VaultLinked
+            | Self::VaultUnlinked
             | Self::SessionsEnded
             | Self::Exported
             | Self::RadiusAccepted => ActivityCategory::Routine,

@@ -52,6 +52,8 @@ pub enum AccountChange {
     KeySynced(FactorSummary),
     /// A passkey opens a vault, in place of any other.
     VaultLinked(FactorSummary),
+    /// A passkey no longer opens a vault.
+    VaultUnlinked(FactorSummary),
     /// The account was created, with these second factors.
     Created(Vec<FactorSummary>),
     /// Somebody signed in to the account.
@@ -156,6 +158,7 @@ impl AccountChange {
             Self::KeyCloned(_) => EventKind::Cloned,
             Self::KeySynced(_) => EventKind::BecameSynced,
             Self::VaultLinked(_) => EventKind::VaultLinked,
+            Self::VaultUnlinked(_) => EventKind::VaultUnlinked,
             Self::Created(_) => EventKind::AccountMade,
             Self::SignedIn => EventKind::SignedIn,
             Self::CodesRenewed => EventKind::CodesRenewed,
@@ -212,6 +215,7 @@ impl AccountChange {
             | Self::KeyCloned(factor)
             | Self::KeySynced(factor)
             | Self::VaultLinked(factor)
+            | Self::VaultUnlinked(factor)
             | Self::KeyApproved(factor)
             | Self::KeyConfirmed(factor)
             | Self::ConsolePasskeyConfirmed(factor) => Some(factor),
@@ -237,6 +241,7 @@ impl AccountChange {
             Self::KeyCloned(_) => t!("notification-cloned", "text"),
             Self::KeySynced(_) => t!("notification-became-synced", "text"),
             Self::VaultLinked(_) => t!("notification-vault-linked", "text"),
+            Self::VaultUnlinked(_) => t!("notification-vault-unlinked", "text"),
             Self::Created(factors) if factors.is_empty() => t!("notification-account-created", "text"),
             Self::Created(_) => t!("notification-account-created", "methods"),
             Self::SignedIn => t!("notification-signed-in", "text"),
@@ -297,6 +302,7 @@ fn title(kind: EventKind) -> String {
         EventKind::Cloned => t!("notification-cloned"),
         EventKind::BecameSynced => t!("notification-became-synced"),
         EventKind::VaultLinked => t!("notification-vault-linked"),
+        EventKind::VaultUnlinked => t!("notification-vault-unlinked"),
         EventKind::AccountMade => t!("notification-account-created"),
         EventKind::SignedIn => t!("notification-signed-in"),
         EventKind::CodesRenewed => t!("notification-codes-renewed"),

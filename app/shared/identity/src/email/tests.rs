@@ -60,7 +60,7 @@ fn envelope(ttl: Duration) -> Envelope {
     Envelope { to: ada(), created_at: at(), ttl, requested_by: None }
 }
 
-fn changes() -> [AccountChange; 30] {
+fn changes() -> [AccountChange; 31] {
     let name = || CHOSEN_NAME.to_owned();
     let address = || "b\u{2026}@evil.test".to_owned();
     let effects = ReportEffects {
@@ -93,6 +93,7 @@ fn changes() -> [AccountChange; 30] {
         AccountChange::KeyCloned(key()),
         AccountChange::KeySynced(key()),
         AccountChange::VaultLinked(key()),
+        AccountChange::VaultUnlinked(key()),
         AccountChange::Created(Vec::new()),
         AccountChange::SignedIn,
         AccountChange::CodesRenewed,

@@ -254,6 +254,7 @@ activity-confirmed = Identität bestätigt: { $name }
 activity-factor-added = { $name } hinzugefügt
 activity-factor-renamed = { $name } umbenannt
 activity-vault-linked = { $name } mit einem Tresor verknüpft
+activity-vault-unlinked = { $name } entsperrt keinen Tresor mehr
 activity-factor-removed = { $name } entfernt
 activity-factor-removed-by-admin = Anmeldemethode entfernt
 activity-key-cloned = { $name } abgelehnt: möglicherweise gibt es eine Kopie

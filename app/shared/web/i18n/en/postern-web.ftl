@@ -254,6 +254,7 @@ activity-confirmed = Identity confirmed with { $name }
 activity-factor-added = Added { $name }
 activity-factor-renamed = Renamed { $name }
 activity-vault-linked = Linked { $name } to a vault
+activity-vault-unlinked = Stopped using { $name } to unlock a vault
 activity-factor-removed = Removed { $name }
 activity-factor-removed-by-admin = Sign-in method removed
 activity-key-cloned = Refused { $name }: there may be a copy of it

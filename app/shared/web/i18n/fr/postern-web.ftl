@@ -254,6 +254,7 @@ activity-confirmed = Identité confirmée : { $name }
 activity-factor-added = Ajout : { $name }
 activity-factor-renamed = Changement de nom : { $name }
 activity-vault-linked = Association à un coffre : { $name }
+activity-vault-unlinked = { $name } ne déverrouille plus de coffre
 activity-factor-removed = Suppression : { $name }
 activity-factor-removed-by-admin = Méthode de connexion supprimée
 activity-key-cloned = { $name } : refus, il en existe peut-être une copie

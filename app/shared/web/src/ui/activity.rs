@@ -60,6 +60,7 @@ pub fn describe_event(kind: EventKind, name: &str) -> String {
         EventKind::Cloned => t!("activity-key-cloned", name = name),
         EventKind::BecameSynced => t!("activity-key-synced", name = name),
         EventKind::VaultLinked => t!("activity-vault-linked", name = name),
+        EventKind::VaultUnlinked => t!("activity-vault-unlinked", name = name),
         EventKind::CountNotRisen => t!("activity-key-counter-unchanged", name = name),
         EventKind::CodesRenewed => t!("activity-codes-created"),
         EventKind::AddressChanged | EventKind::AddressReplaced => t!("activity-address-changed"),

@@ -161,6 +161,16 @@ on_each_store! {
         assert_eq!(put(&mut owner, VAULT_IDS, second).await.status, 204);
         assert!(owner.open("/account/activity").await.text().contains("to a vault"));
 
+        let removal = json!({ "credential_id": keys[0]["credential_id"] });
+        app.advance(11 * 60);
+        owner.api_post("/totp/verify", json!({ "otp": phone.code_at(app.unix_time()) })).await.expect(200);
+        owner.api(Method::DELETE, VAULT_IDS, removal.clone()).await.problem(403, "step-up");
+        let response = get_assertion(&mut owner, &mut key).await;
+        put(&mut owner, AUTHENTICATION, response).await.expect(200);
+        assert_eq!(owner.api(Method::DELETE, VAULT_IDS, removal).await.status, 204);
+        assert_eq!(owner.api_get(VAULT_IDS).await.expect(200)["keys"][0]["wrapped_vault_id"], Value::Null);
+        assert!(owner.open("/account/activity").await.text().contains("Stopped using"));
+
         let short = json!({ "credential_id": keys[0]["credential_id"], "wrapped_vault_id": "AAAA" });
         put(&mut owner, VAULT_IDS, short).await.problem(400, "bad-setting");
         let mut other = Owner::sign_up(&app, GRACE).await.browser;

@@ -7,7 +7,7 @@ use postern_core::rules::Availability;
 use postern_web::api::prelude::*;
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
-use super::service::{KeyAdded, PasskeyService, parse_id};
+use super::service::{EnrolledPasskey, KeyAdded, PasskeyService, parse_id};
 use crate::problems::{VAULT_LINKED, VaultLink};
 
 pub const TAG: Tag = Tag {
@@ -22,8 +22,11 @@ pub(super) fn routes(vault: Availability) -> ApiRouter<PasskeyService> {
         .merge(routes!(begin_authentication, finish_authentication))
         .merge(routes!(begin_role_confirmation))
         .merge(routes!(rename, remove));
-    let routes =
-        if vault == Availability::Off { routes } else { routes.merge(routes!(list_vault_keys, store_vault_id)) };
+    let routes = if vault == Availability::Off {
+        routes
+    } else {
+        routes.merge(routes!(list_vault_keys, store_vault_id, remove_vault_id))
+    };
     ApiRouter::tagged(TAG, routes)
 }
 
@@ -254,6 +257,9 @@ struct VaultKey {
     /// The credential's id, as unpadded base64url.
     #[schema(value_type = String, pattern = "^[A-Za-z0-9_-]+$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
     credential_id: Bytes,
+    /// The passkey's name.
+    #[schema(min_length = 1, max_length = 40, example = "Blue key")]
+    name: String,
     /// The authenticator transports (WebAuthn §5.8.4).
     #[schema(example = json!(["usb"]))]
     transports: Vec<String>,
@@ -275,7 +281,8 @@ async fn list_vault_keys(
     State(keys): State<PasskeyService>,
     ActiveSession { context, .. }: ActiveSession,
 ) -> ApiResult<impl IntoResponse> {
-    let keys = keys.vault_keys(&context).await?.into_iter().map(|key| VaultKey {
+    let keys = keys.vault_keys(&context).await?.into_iter().map(|EnrolledPasskey { record, state: key }| VaultKey {
+        name: record.name,
         transports: key.transport_hints().to_vec(),
         credential_id: Bytes(key.credential_id),
         wrapped_vault_id: key.wrapped_vault_id.map(|wrapped| Bytes(wrapped.to_vec())),
@@ -339,5 +346,41 @@ async fn store_vault_id(
         }
         stored => stored?,
     }
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// A request to stop a passkey from opening its vault.
+#[derive(Deserialize, ToSchema)]
+struct RemoveVaultId {
+    /// The credential's id, as unpadded base64url.
+    #[schema(
+        value_type = String,
+        pattern = "^([A-Za-z0-9_-]{4})+([A-Za-z0-9_-][AQgw]|[A-Za-z0-9_-]{2}[AEIMQUYcgkosw048])?$",
+        example = "p9Qmdm3yT0mXcJ9mUuVZ1g"
+    )]
+    credential_id: Bytes,
+}
+
+/// Stop a passkey from opening a vault
+///
+/// Deletes the encrypted ID that is stored with the passkey, and notifies the owner by email. The passkey still signs
+/// in. This needs the same verification as removing the passkey.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/security-keys/vault-ids",
+    operation_id = "removeVaultId",
+    security(("session" = [])),
+    request_body(content = RemoveVaultId, description = "A passkey of the account."),
+    responses(
+        (status = NO_CONTENT, description = "The passkey opens no vault."),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, EnrolledFactor, FactorChange)>,
+    ),
+)]
+async fn remove_vault_id(
+    State(keys): State<PasskeyService>,
+    ActiveSession { context, .. }: ActiveSession,
+    Json(RemoveVaultId { credential_id }): Json<RemoveVaultId>,
+) -> ApiResult<StatusCode> {
+    keys.remove_vault_id(&context, &credential_id.0).await?;
     Ok(StatusCode::NO_CONTENT)
 }

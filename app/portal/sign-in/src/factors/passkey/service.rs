@@ -426,11 +426,11 @@ impl PasskeyService {
 
     /// Returns the passkeys that can be used to unlock a vault. Empty for visitors, whose passkeys expire
     /// with the session.
-    pub(super) async fn vault_keys(&self, context: &SessionContext) -> Result<Vec<State>> {
+    pub(super) async fn vault_keys(&self, context: &SessionContext) -> Result<Vec<EnrolledPasskey>> {
         if !context.is_signed_in() {
             return Ok(Vec::new());
         }
-        Ok(passkey::usable_credentials(self.identity.sessions.load_state(context).await?.user())?)
+        Ok(decode_keys(&self.identity.sessions.load_state(context).await?.user().factors)?)
     }
 
     /// Lets a passkey unlock a vault, by storing the vault's encrypted ID with the passkey. Only that passkey can
@@ -452,22 +452,38 @@ impl PasskeyService {
         self.identity
             .editor
             .update(context, |user, effects| {
-                let mut keys = decode_keys(&user.factors)?.into_iter();
-                let key = keys.find(|key| user.account.is_some() && key.state.credential_id == credential_id);
-                let EnrolledPasskey { record, state } = key.ok_or(Refusal::NotEnrolled)?;
-
-                let action = match state.wrapped_vault_id {
+                let key = find_account_passkey(user, credential_id)?;
+                let action = match key.state.wrapped_vault_id {
                     None => OwnerAction::Manage,
                     Some(stored) if stored == wrapped => return Ok(()),
-                    Some(stored) if replaces == Some(&stored[..]) => OwnerAction::RemoveFactor(record.id),
+                    Some(stored) if replaces == Some(&stored[..]) => OwnerAction::RemoveFactor(key.record.id),
                     Some(_) => return Err(Refusal::AlreadyEnrolled.into()),
                 };
                 self.identity.policy.authorize(action, context, user, effects.now)?;
 
-                let factor =
-                    user.factors.iter_mut().find(|factor| factor.id == record.id).ok_or(Refusal::NotEnrolled)?;
-                factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
-                effects.record(user, context, &KIND, &AccountChange::VaultLinked(FactorSummary::new(user, &record)))
+                let summary = set_vault_id(user, key, Some(wrapped))?;
+                effects.record(user, context, &KIND, &AccountChange::VaultLinked(summary))
+            })
+            .await
+    }
+
+    /// Stops a passkey from unlocking its vault, if it unlocks one. This can lock the user out of that vault, so the
+    /// user must re-authenticate as if removing the passkey.
+    ///
+    /// # Errors
+    /// [`Refusal::NotEnrolled`] if the passkey does not belong to the signed-in account.
+    pub(super) async fn remove_vault_id(&self, context: &SessionContext, credential_id: &[u8]) -> Result<()> {
+        self.identity
+            .editor
+            .update(context, |user, effects| {
+                let key = find_account_passkey(user, credential_id)?;
+                if key.state.wrapped_vault_id.is_none() {
+                    return Ok(());
+                }
+                self.identity.policy.authorize(OwnerAction::RemoveFactor(key.record.id), context, user, effects.now)?;
+
+                let summary = set_vault_id(user, key, None)?;
+                effects.record(user, context, &KIND, &AccountChange::VaultUnlinked(summary))
             })
             .await
     }
@@ -544,6 +560,21 @@ fn ensure_key_exists(state: &SessionState, id: FactorId) -> Result<(), Refusal> 
 fn decode_keys<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<EnrolledPasskey>, InternalError> {
     let keys = factors.into_iter().filter(|factor| factor.kind == KIND);
     keys.map(|record| Ok(EnrolledPasskey { state: State::read(&record.state)?, record: record.clone() })).collect()
+}
+
+/// Returns the passkey with this credential ID. A visitor's passkeys are never found, because they end with the session.
+fn find_account_passkey(user: &User, credential_id: &[u8]) -> Result<EnrolledPasskey> {
+    let mut keys = decode_keys(&user.factors)?.into_iter();
+    Ok(keys
+        .find(|key| user.account.is_some() && key.state.credential_id == credential_id)
+        .ok_or(Refusal::NotEnrolled)?)
+}
+
+/// Stores or deletes the encrypted ID of a passkey's vault, and returns what the email about it says of the passkey.
+fn set_vault_id(user: &mut User, key: EnrolledPasskey, wrapped: Option<WrappedVaultId>) -> Result<FactorSummary> {
+    let factor = user.factors.iter_mut().find(|factor| factor.id == key.record.id).ok_or(Refusal::NotEnrolled)?;
+    factor.state = State { wrapped_vault_id: wrapped, ..key.state }.write();
+    Ok(FactorSummary::new(user, &key.record))
 }
 
 /// Checks that the user can add the passkey `new`, and returns the name to give it. Fails if the user already has this
