@@ -11,7 +11,7 @@ SHELL := bash
 .PHONY: help run watch run-redis dev-https test test-slow test-all lint format build rust playwright api-fuzz mutants
 .PHONY: use-cases small-build store-suite pgo-profile check-macos book pictures test-extended test-interop
 .PHONY: test-browsers test-deploy test-partitions test-cloud release image dev-up dev-down staging-up bench bench-scale
-.PHONY: qr-library vault-libraries age-library quorum-library icons
+.PHONY: qr-library vault-libraries age-library quorum-library service-icons icons
 
 TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
 # One process runs many tests, so that they share keys and parsed documents. Many wait, so threads outnumber cores.
@@ -238,11 +238,15 @@ quorum-library: setup-node ## Copies the Ed25519 library into public/
 	$(call step,quorum-library,mkdir -p public/quorum/vendor; \
 	for file in index.js LICENSE; do cp end2end/node_modules/@noble/ed25519/$$file public/quorum/vendor/; done)
 
+service-icons: setup-node ## Bundles the icons that the vault shows for well-known services into public/
+	$(call step,service-icons,node end2end/bundle-icons.js public/vault/vendor/icons)
+
 LUCIDE := lucide-static@1.94.0
 ICONS := arrow-down arrow-left arrow-right arrow-up arrow-up-right ban book-user chart-column check chevron-down \
-	chevron-right chevrons-up-down circle-alert clock code-xml copy database download ellipsis file-text globe key laptop \
-	layout-grid life-buoy lock log-in mail menu plus rectangle-ellipsis search settings-2 shield-check smartphone \
-	square-terminal triangle-alert upload usb user users x
+	chevron-right chevrons-up-down circle-alert clock code-xml copy database download ellipsis ellipsis-vertical eye \
+	file-text globe key laptop layout-grid life-buoy lock log-in mail menu pencil pin plus printer qr-code \
+	rectangle-ellipsis refresh-cw rotate-cw search settings-2 shield-check smartphone square-terminal sticky-note tag \
+	trash-2 triangle-alert undo-2 upload usb user users wifi-off x
 
 icons: ## Copies the icons from Lucide into public/
 	$(call step,icons,package=$$(mktemp -d); tar -xzf "$$package/$$(npm pack --silent --pack-destination "$$package" $(LUCIDE))" -C "$$package"; \

@@ -15,24 +15,31 @@ function getText(source) {
   return lines.map((line) => withoutSpaces(line.textContent ?? "")).join("\n");
 }
 
+/** @param {Element} root */
+async function copy(root) {
+  const source = document.getElementById(root.getAttribute("data-copy") ?? "");
+  const status = root.querySelector("[role=status]");
+  if (!source || !status) return;
+
+  status.textContent = "";
+  try {
+    await navigator.clipboard.writeText(getText(source));
+    status.textContent = root.getAttribute("data-copied");
+    root.dispatchEvent(new Event("copied", { bubbles: true }));
+  } catch {
+    status.textContent = root.getAttribute("data-not-copied");
+  }
+}
+
 function start() {
   if (!navigator.clipboard) return;
-  for (const root of document.querySelectorAll("[data-copy]")) {
-    const source = document.getElementById(root.getAttribute("data-copy") ?? "");
-    const button = root.querySelector("button");
-    const status = root.querySelector("[role=status]");
-    if (!source || !button || !status) continue;
-    button.addEventListener("click", async () => {
-      status.textContent = "";
-      try {
-        await navigator.clipboard.writeText(getText(source));
-        status.textContent = root.getAttribute("data-copied");
-      } catch {
-        status.textContent = root.getAttribute("data-not-copied");
-      }
-    });
-    root.removeAttribute("hidden");
-  }
+  for (const root of document.querySelectorAll("[data-copy]")) root.removeAttribute("hidden");
+
+  // One listener also serves the buttons that a script adds to the page later.
+  document.addEventListener("click", ({ target }) => {
+    const root = target instanceof Element && target.closest("button")?.closest("[data-copy]");
+    if (root) void copy(root);
+  });
 }
 
 if (typeof document !== "undefined") start();

@@ -19,13 +19,17 @@ export function file(lines) {
   return `${out.join("\r\n")}\r\n`;
 }
 
-/** @param {string} name @param {string} text */
-function download(name, text) {
+/** @param {Element} root */
+function download(root) {
+  const source = document.getElementById(root.getAttribute("data-of") ?? "");
+  if (!source) return;
+
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([text], { type: "text/plain;charset=utf-8" }));
-  link.download = name;
+  link.href = URL.createObjectURL(new Blob([file(linesOf(source))], { type: "text/plain;charset=utf-8" }));
+  link.download = root.getAttribute("data-download") ?? "";
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 1000);
+  root.dispatchEvent(new Event("downloaded", { bubbles: true }));
 }
 
 /** @param {Element} source */
@@ -35,18 +39,15 @@ function linesOf(source) {
 }
 
 function start() {
-  for (const root of document.querySelectorAll("[data-download]")) {
-    const source = document.getElementById(root.getAttribute("data-of") ?? "");
-    if (!source) continue;
-    root.querySelector("button")?.addEventListener("click", () => {
-      download(root.getAttribute("data-download") ?? "", file(linesOf(source)));
-    });
-    root.removeAttribute("hidden");
-  }
-  for (const root of document.querySelectorAll("[data-print]")) {
-    root.querySelector("button")?.addEventListener("click", () => print());
-    root.removeAttribute("hidden");
-  }
+  const ROOTS = "[data-download], [data-print]";
+  for (const root of document.querySelectorAll(ROOTS)) root.removeAttribute("hidden");
+
+  // One listener also serves the buttons that a script adds to the page later.
+  document.addEventListener("click", ({ target }) => {
+    const root = target instanceof Element && target.closest("button")?.closest(ROOTS);
+    if (root && root.hasAttribute("data-print")) print();
+    else if (root) download(root);
+  });
 }
 
 if (typeof document !== "undefined") start();

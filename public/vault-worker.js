@@ -1,12 +1,13 @@
 // @ts-check
 /**
  * The service worker of the vault. It stores the page and its files, and serves them when the portal cannot be reached.
- * The portal puts a line before this text that sets `stored`: the version, the page without a session, and all files.
- * When that line changes, the browser installs the worker again, which replaces what is stored.
+ * The portal puts a line before this text that sets `stored`: the version, the page without a session, the markup of
+ * the open vault, and all files. When that line changes, the browser installs the worker again, which replaces what is
+ * stored.
  */
 
 const worker = /** @type {any} */ (self);
-const { version, page, files } = worker.stored;
+const { version, page, markup, files } = worker.stored;
 
 async function install() {
   const cache = await caches.open(version);
@@ -18,11 +19,11 @@ async function removeOldVersions() {
   for (const name of await caches.keys()) if (name !== version) await caches.delete(name);
 }
 
-/** Fetches the page, falling back to the cache. @param {Request} request */
-async function open(request) {
+/** Fetches HTML, which depends on the language and the session, and falls back to the cache. @param {Request} request @param {string} cached */
+async function open(request, cached) {
   const response = await fetch(request).catch(() => null);
   if (response && response.status < 500) return response;
-  return (await caches.match(page)) ?? response ?? Response.error();
+  return (await caches.match(cached)) ?? response ?? Response.error();
 }
 
 /** Asset URLs are immutable. @param {Request} request */
@@ -34,6 +35,8 @@ worker.addEventListener("install", (/** @type {any} */ event) => event.waitUntil
 worker.addEventListener("activate", (/** @type {any} */ event) => event.waitUntil(removeOldVersions()));
 worker.addEventListener("fetch", (/** @type {any} */ event) => {
   const { request } = event;
-  if (request.mode === "navigate") event.respondWith(open(request));
-  else if (files.includes(new URL(request.url).pathname)) event.respondWith(load(request));
+  const { pathname } = new URL(request.url);
+  if (request.mode === "navigate") event.respondWith(open(request, page));
+  else if (pathname === markup) event.respondWith(open(request, markup));
+  else if (files.includes(pathname)) event.respondWith(load(request));
 });

@@ -20,17 +20,18 @@ test("1,000 entries with notes, and the CPU slowed fourfold", async ({ newVisito
     const devTools = await page.context().newCDPSession(page);
     await devTools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
     await vault.open();
-    await vault.idField.fill(secret);
+    await vault.typeSecret(secret);
     // The page loads its modules while a person types the secret or answers a passkey's prompt.
     await page.evaluate(async () => {
       const main = document.querySelector<HTMLScriptElement>('script[src*="vault/page/main"]');
+      await (await import(new URL("markup.js", main?.src).href)).loadMarkup();
       await import(new URL("open-vault.js", main?.src).href);
     });
 
     unlocks.push(await timeKey(page, "Enter"));
     const keys = [];
     for (const key of QUERY) keys.push(await timeKey(page, key));
-    await expect(page.getByText("12 of 1000 entries")).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Found 12 of 1000" })).toBeVisible();
     for (const _ of QUERY) keys.push(await timeKey(page, "Backspace"));
     slowestKeys.push(Math.max(...keys));
     await page.close();

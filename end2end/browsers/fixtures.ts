@@ -40,7 +40,7 @@ export async function signIn(browser: Browser, origin: string) {
 export async function createVault(browser: Browser, origin: string): Promise<string> {
   await browser.open(`${origin}/vault`);
   await browser.press("Create a vault");
-  const secret = await browser.text("#vault-id");
+  const secret = await browser.text("#vault-secret");
   await browser.press("I’ve saved it");
 
   await browser.press("Add entry");

@@ -18,8 +18,7 @@ async function signOut(browser: Browser) {
 }
 
 async function expectLocked(browser: Browser) {
-  await browser.waitForText("Open vault");
-  await expect.poll(() => browser.texts("[data-says] .note")).toContainEqual(expect.stringContaining("locked"));
+  await expect.poll(() => browser.texts(".vault-card:not([hidden])")).toHaveLength(1);
   expect(await browser.texts("li.vault-row")).toEqual([]);
 }
 
@@ -42,7 +41,7 @@ test("after a sign-out, Back shows the vault locked and the browser keeps nothin
 
   await expect.poll(() => storage(browser)).toEqual(NOTHING);
   await browser.back();
-  await browser.waitForText("Open vault");
+  await browser.waitForText("Unlock");
   expect(await browser.run("return sessionStorage.getItem('postern-vault-secret')")).toBeNull();
   expect(await browser.texts("li.vault-row")).toEqual([]);
 
@@ -130,7 +129,6 @@ for (const scripts of [true, false]) {
 test("undo and redo bring back neither the vault's secret nor a setup key after a lock", async ({ portal, start }) => {
   const browser = await start();
   const lock = async () => {
-    await browser.press("More");
     await browser.press("Lock vault");
     await expectLocked(browser);
   };

@@ -172,10 +172,14 @@ export class Browser {
   }
 
   /** Waits for an element, even if its page is still loading. */
+  /** Returns the first element that is displayed, or else the first one. A page may hide others with the same name. */
   private async find(xpath: string): Promise<string> {
     return poll(async () => {
-      const element = await this.post<Record<string, string>>("element", { using: "xpath", value: xpath });
-      return element[ELEMENT] ?? "";
+      const found = await this.post<Record<string, string>[]>("elements", { using: "xpath", value: xpath });
+      const ids = found.map((element) => element[ELEMENT] ?? "");
+      for (const id of ids) if (await call<boolean>("GET", `${this.session}/element/${id}/displayed`)) return id;
+      if (!ids[0]) throw new Error(`no element is ${xpath}`);
+      return ids[0];
     });
   }
 

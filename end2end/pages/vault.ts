@@ -1,4 +1,4 @@
-// The vault: closed, just created, or open; its list, and the dialog of an entry.
+// The vault: locked, just created, or open; its list, its trash, its settings and their dialogs.
 import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
@@ -9,6 +9,7 @@ export interface EntryInput {
   key: string;
   issuer?: string;
   account?: string;
+  tags?: string;
   type?: "totp" | "hotp";
   algorithm?: "SHA1" | "SHA256" | "SHA512";
   digits?: number;
@@ -20,6 +21,7 @@ export interface EntryInput {
 export class VaultPage extends BasePage {
   readonly message: Locator;
   readonly rows: Locator;
+  readonly trashRows: Locator;
   readonly dialog: Locator;
   readonly idField: Locator;
   /** The ID of a vault that was just created. */
@@ -32,9 +34,10 @@ export class VaultPage extends BasePage {
     super(page, monitor, "/vault");
     this.message = page.locator("[data-says] .note:visible");
     this.rows = page.locator("li.vault-row:visible");
+    this.trashRows = page.locator("li.vault-trashed:visible");
     this.dialog = page.getByRole("dialog");
     this.idField = page.getByRole("textbox", { name: t("Vault secret") });
-    this.unlockDialog = page.getByRole("dialog", { name: t("Unlock your vault again") });
+    this.unlockDialog = page.getByRole("dialog", { name: t("Unlock your vault") });
     this.newId = page.getByRole("group", { name: t("Vault secret") });
   }
 
@@ -76,6 +79,7 @@ export class VaultPage extends BasePage {
     let isLost = false;
     await this.page.route(pattern, async (route) => {
       if (isLost) return staysAway ? route.abort() : route.continue();
+      if (route.request().method() === "GET") return route.continue();
       isLost = true;
       await route.fetch();
       await route.abort();
@@ -84,26 +88,54 @@ export class VaultPage extends BasePage {
     await this.page.unroute(pattern);
   }
 
-  /** Creates a vault from the closed page, and returns its ID. */
-  async create(): Promise<string> {
+  /** Shows the card that begins a vault, or the one that asks for a secret, by the links on the other cards. */
+  private async showCard(card: "begin" | "secret") {
+    const shown = this.page.locator(".vault-card:visible");
+    await expect(shown).toBeVisible();
+    while ((await shown.getAttribute("data-stage")) !== card) {
+      const isSecretCard = (await shown.getAttribute("data-stage")) === "secret";
+      await shown.locator(`[data-press="show-${isSecretCard ? "begin" : "secret"}"]`).click();
+    }
+  }
+
+  /** Selects "Create a vault", and returns the secret that the page then shows. */
+  async beginCreating(): Promise<string> {
+    await this.showCard("begin");
     await this.clickButton("Create a vault");
-    const id = await this.newId.innerText();
+    return this.readSecret();
+  }
+
+  /** Returns the secret on the card that shows one. */
+  async readSecret(): Promise<string> {
+    await expect(this.newId).toHaveText(/\w/u);
+    return this.newId.innerText();
+  }
+
+  /** Creates a vault from the locked page, and returns its secret. Somebody with a passkey must answer its `offer`. */
+  async create(offer?: "accept" | "decline"): Promise<string> {
+    this.secret = await this.beginCreating();
     await this.clickButton("I’ve saved it");
     await this.expectOpen();
-    this.secret = id;
-    return id;
+    if (offer === "accept") await this.acceptPasskeyOffer();
+    if (offer === "decline") await this.clickButton("Not now");
+    return this.secret;
   }
 
-  async openWith(id: string) {
-    this.secret = id;
-    await this.idField.fill(id);
-    await this.clickButton("Open vault");
-  }
-
-  /** Answers the dialog that precedes showing or exporting keys. */
-  async unlockAgain(secret = this.secret) {
+  async typeSecret(secret: string) {
+    await this.showCard("secret");
     await this.idField.fill(secret);
+  }
+
+  async openWith(secret: string) {
+    this.secret = secret;
+    await this.typeSecret(secret);
     await this.clickButton("Unlock");
+  }
+
+  /** Answers the dialog that precedes showing, exporting or deleting keys. */
+  async unlockAgain(secret = this.secret) {
+    await this.unlockDialog.getByRole("textbox").fill(secret);
+    await this.clickButton("Unlock", this.unlockDialog);
   }
 
   async showNote() {
@@ -112,49 +144,102 @@ export class VaultPage extends BasePage {
     await expect(this.dialog.getByLabel(t("Note"))).toBeFocused();
   }
 
-  async linkPasskey() {
-    await this.choose("Link a passkey");
+  /** Lets a passkey of the account unlock the vault, from the settings. */
+  async linkPasskey(position = 0) {
+    await this.goTo("settings");
+    await this.page.locator('[data-press="use-passkey"]').nth(position).click();
     await this.unlockAgain();
     await expect(this.unlockDialog).toBeHidden();
   }
 
+  /** Answers the offer of a passkey that follows a new secret. */
+  async acceptPasskeyOffer() {
+    await this.clickButton("Use my passkey");
+    await this.expectStatus("This passkey now unlocks your vault.");
+  }
+
+  /** Waits until an entry says, in its row and to screen readers, that its code was copied. */
+  async expectCopied(name: string) {
+    await expect(this.page.locator('[data-feedback="copied"]').filter({ hasText: name })).toContainText(t("Copied"));
+    await expect(this.page.locator("[data-announcement]")).toContainText(name);
+  }
+
   async expectLocked() {
-    await this.expectStatus("Your vault is locked.");
+    await expect(this.page.locator(".vault-card:visible")).toBeVisible();
     await expect(this.page.locator("li.vault-row")).toHaveCount(0);
   }
 
   async expectOpen() {
-    await expect(this.page.getByRole("button", { name: t("Add entry") })).toBeVisible();
+    await expect(this.page.locator('[data-stage="open"]')).toBeVisible();
   }
 
-  /** Chooses an item of the menu. */
-  async choose(name: "Refresh" | "Import and export" | "Link a passkey" | "Lock vault") {
-    await this.page.locator("summary", { hasText: t("More") }).click();
+  /** Selects a button of the sidebar, which is in a menu on a phone. */
+  private async useSidebar(selector: string) {
+    await this.expectOpen();
+    const button = this.page.locator(`.vault-side ${selector}`);
+    if (!(await button.isVisible())) await this.page.locator(".vault-side [aria-expanded]").click();
+    await button.click();
+  }
+
+  /** Goes to a place of the sidebar. That of a tag is `tag:` and its name in lower case. */
+  async goTo(place: "all" | "shares" | "trash" | "settings" | `tag:${string}`) {
+    await this.useSidebar(`[data-place="${place}"]`);
+  }
+
+  async lock() {
+    await this.useSidebar('[data-press="lock"]');
+  }
+
+  /** Selects a button in the settings. */
+  async setting(name: "Import" | "Export" | "Show secret" | "Replace secret" | "Convert all" | "Delete vault") {
+    await this.goTo("settings");
     await this.clickButton(name);
   }
 
   async useOffline(enabled: boolean) {
-    await this.page.locator("summary", { hasText: t("More") }).click();
-    await this.page.getByLabel(t("Use offline on this device")).setChecked(enabled);
+    await this.goTo("settings");
+    await this.page.getByRole("switch", { name: t("Use offline on this device") }).setChecked(enabled);
   }
 
   async orderBy(order: string) {
-    await this.page.locator("summary", { hasText: t("More") }).click();
-    await this.page.getByLabel(t("Sort")).selectOption(order);
-    await this.page.keyboard.press("Escape");
+    await this.page.locator("#order").selectOption(order);
+  }
+
+  /** Selects an item in the menu of an entry. */
+  async choose(name: string, item: string) {
+    const row = this.page.locator(":is(.vault-row, .vault-trashed):visible");
+    await row
+      .filter({ has: this.page.locator("[data-name]", { hasText: name }) })
+      .locator("[data-more]")
+      .click();
+    await this.clickButton(item, this.dialog);
+  }
+
+  /** Goes through the dialogs that replace the secret, up to the entering of the new one, and returns that. */
+  async chooseNewSecret(): Promise<string> {
+    await this.setting("Replace secret");
+    await this.clickButton("Get a new secret");
+    await this.unlockAgain();
+    const secret = await this.readSecret();
+    await this.clickButton("I’ve saved it");
+    await this.page.locator("#new-secret").fill(secret);
+    return secret;
   }
 
   /** Opens the dialog for a new entry. */
   async openAddDialog(): Promise<Locator> {
-    if (!(await this.dialog.isVisible())) await this.clickButton("Add entry");
+    if (await this.dialog.isVisible()) return this.dialog;
+    if (!(await this.page.locator("#search").isVisible())) await this.goTo("all");
+    await this.clickButton("Add entry");
     return this.dialog;
   }
 
-  async add({ key, issuer, account, type, algorithm, digits, period, counter, old }: EntryInput) {
+  async add({ key, issuer, account, tags, type, algorithm, digits, period, counter, old }: EntryInput) {
     const form = await this.openAddDialog();
     await form.getByLabel(t("Setup key")).fill(key);
     if (issuer !== undefined) await form.getByLabel(t("Service")).fill(issuer);
     if (account !== undefined) await form.getByLabel(t("Account")).fill(account);
+    if (tags !== undefined) await form.getByLabel(t("Tags")).fill(tags);
     const other = { type, algorithm, digits, period, counter, old };
     const settings = form.locator("details");
     if (Object.values(other).some((item) => item !== undefined) && (await settings.getAttribute("open")) === null) {
@@ -166,24 +251,35 @@ export class VaultPage extends BasePage {
     if (period !== undefined) await form.getByLabel(t("Seconds for each code")).fill(String(period));
     if (counter !== undefined) await form.getByLabel(t("Counter")).fill(String(counter));
     if (old) await form.getByLabel(t("Save it for the open2fa program")).check();
-    await this.clickButton("Add");
+    await this.clickButton("Add", form);
   }
 
   async edit(name: string) {
-    await this.clickButton(`Edit ${name}`);
-    await expect(this.dialog).toBeVisible();
+    await this.choose(name, "Edit");
+    await expect(this.page.locator('[data-dialog="entry"]')).toBeVisible();
+  }
+
+  /** Selects the button of the import dialog, whose label counts the entries. */
+  async submitImport() {
+    await this.page.locator("#import-entries").click();
   }
 
   async importLinks(lines: string) {
-    await this.choose("Import and export");
+    await this.setting("Import");
     await this.dialog.getByLabel(t("otpauth links")).fill(lines);
-    await this.clickButton("Import");
+    await this.submitImport();
+  }
+
+  /** Chooses a format in the export dialog, and submits the form. */
+  async beginExport(format: "codes" | "text") {
+    await this.setting("Export");
+    await this.page.locator(`#export-${format}`).check();
+    await this.dialog.locator("[type=submit]").click();
   }
 
   /** Returns the exported lines. */
   async exportLinks(): Promise<string[]> {
-    if (!(await this.dialog.isVisible())) await this.choose("Import and export");
-    await this.clickButton("Show all keys");
+    await this.beginExport("text");
     await this.unlockAgain();
     await expect(this.page.locator("#out")).toBeFocused();
     return this.page.locator("#out [data-line]").allInnerTexts();
@@ -191,7 +287,7 @@ export class VaultPage extends BasePage {
 
   /** Closes the dialog. */
   async closeDialog() {
-    await this.dialog.getByRole("button", { name: t(/^(Close|Cancel)$/) }).click();
+    await this.clickButton("Close", this.dialog);
     await expect(this.dialog).toBeHidden();
   }
 }

@@ -6,7 +6,13 @@ import { split } from "./shamir.js";
 
 /**
  * @typedef {import("./secret.js").Secret} Secret
- * @typedef {{ group: Uint8Array<ArrayBuffer>, bytes: Uint8Array<ArrayBuffer> }} Share the id of its group, and its own bytes
+ *
+ * @typedef {object} Share
+ * @property {string} line the share without any text around it
+ * @property {string} purpose what the secret is for, or an empty text
+ * @property {Uint8Array<ArrayBuffer>} header what all shares of one split have in common
+ * @property {Uint8Array<ArrayBuffer>} group the id of its group
+ * @property {Uint8Array<ArrayBuffer>} bytes its own bytes
  */
 
 const VERSION = 1;
@@ -18,6 +24,9 @@ const ALGORITHMS = ["SHA1", "SHA256", "SHA512"];
 /** The length of version, group id, threshold, size, index and commitment, and that of the checksum, in bytes. */
 const HEAD = 52;
 const CHECKSUM = 4;
+
+/** The position of a share's own index among those bytes. */
+const INDEX_AT = 19;
 
 /** The maximum length of the data that is read, in characters. */
 const MAX_LENGTH = 612;
@@ -83,10 +92,29 @@ export async function read(text) {
       const body = bytes.slice(0, -CHECKSUM);
       const sum = bytes.slice(-CHECKSUM);
       const expected = await checksum(prefix.toUpperCase(), body);
-      const purposeBytes = body[0] === VERSION_WITH_PURPOSE ? 1 + (body[HEAD] ?? 0) : 0;
       if (sum.every((byte, i) => byte === expected[i]))
-        return { group: body.slice(1, 17), bytes: body.slice(HEAD + purposeBytes) };
+        return shareOf(prefix.toUpperCase(), data.slice(0, length), body);
     }
   }
   return null;
+}
+
+/** @param {string} prefix @param {string} data @param {Uint8Array<ArrayBuffer>} body the bytes of `data` without its checksum @returns {Share} */
+function shareOf(prefix, data, body) {
+  const end = HEAD + (body[0] === VERSION_WITH_PURPOSE ? 1 + (body[HEAD] ?? 0) : 0);
+  return {
+    line: `${prefix}$${body[INDEX_AT]}$${data}`,
+    purpose: new TextDecoder().decode(body.slice(HEAD + 1, end)),
+    header: concat(body.slice(0, INDEX_AT), body.slice(INDEX_AT + 1, end)),
+    group: body.slice(1, 17),
+    bytes: body.slice(end),
+  };
+}
+
+/**
+ * Returns the hash by which a request names its group, as `Group::hash` in `app/portal/quorum/src/share.rs` does.
+ * @param {Share} share
+ */
+export async function groupHashOf({ header }) {
+  return base64url.encode(await sha256(concat(utf8.encode("postern quorum group v1"), header)));
 }

@@ -11,10 +11,16 @@ export class FakeVaultServer {
   asked = [];
   /** The results of the next requests: a status, "lost" (done, but the response is lost) or "away" (not done). */
   next = [];
+  /** Like `next`, but it begins with the next request that writes. */
+  fromNextWrite = [];
+  /** Runs before each request, as another device would. @type {(method: string) => unknown} */
+  meanwhile = () => {};
 
   fetch = async (url, { method, headers, body }) => {
     const hash = headers["x-user-hash"];
     this.asked.push({ method, hash, body: body ?? "" });
+    await this.meanwhile(method);
+    if (method !== "GET") this.next.push(...this.fromNextWrite.splice(0));
     const failure = this.next.shift();
     // Lets concurrent requests run in between.
     await new Promise((resolve) => setImmediate(resolve));
@@ -33,6 +39,7 @@ export class FakeVaultServer {
       case "GET":
         return list.length > 0 ? respond(200, { totps: list }) : respond(404, {});
       case "POST":
+        if (list.length + json.totps.length > 1000) return respond(409, { type: "urn:postern:too-many-entries" });
         return respond(200, {
           user_created: list.length === 0,
           totps: this.#set(hash, json.totps.reduce(upsert, list)),

@@ -56,22 +56,24 @@ test("vendored cipher and hash libraries match the pinned npm packages", () => {
   }
 });
 
-test("vendored age library matches a new bundle of the pinned npm packages", (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "postern-age-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+for (const [bundle, target] of [
+  ["age", "age-library"],
+  ["icons", "service-icons"],
+]) {
+  test(`vendored ${bundle} bundle matches a new bundle of the pinned npm packages`, (t) => {
+    const folder = mkdtempSync(join(tmpdir(), "postern-bundle-"));
+    t.after(() => rmSync(folder, { recursive: true }));
 
-  execFileSync(process.execPath, ["bundle-age.js", folder], { cwd: new URL("../../end2end", import.meta.url) });
+    execFileSync(process.execPath, [`bundle-${bundle}.js`, folder], { cwd: new URL("../../end2end", import.meta.url) });
 
-  const vendored = readdirSync(new URL("../vault/vendor/age", import.meta.url));
-  assert.deepEqual(vendored.sort(), ["LICENSE", "index.js"]);
-  for (const name of vendored) {
-    assert.equal(
-      file(`public/vault/vendor/age/${name}`),
-      readFileSync(join(folder, name), "utf8"),
-      `${name}: make age-library`,
-    );
-  }
-});
+    const vendored = readdirSync(new URL(`../vault/vendor/${bundle}`, import.meta.url));
+    assert.deepEqual(vendored.sort(), readdirSync(folder).sort());
+    for (const name of vendored) {
+      const bundled = readFileSync(join(folder, name), "utf8");
+      assert.equal(file(`public/vault/vendor/${bundle}/${name}`), bundled, `${name}: make ${target}`);
+    }
+  });
+}
 
 test("no module has a lookbehind, which Safari before 16.4 cannot parse", () => {
   const paths = readdirSync(new URL("..", import.meta.url), { recursive: true, encoding: "utf8" });

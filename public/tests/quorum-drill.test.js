@@ -52,5 +52,6 @@ test("longest purpose is skipped when a share is read", async () => {
   const named = await firstShare("\u{1f511}".repeat(60));
 
   assert.ok(named);
-  assert.deepEqual(named, await firstShare(""));
+  assert.equal(named.purpose, "\u{1f511}".repeat(60));
+  assert.deepEqual(named.bytes, (await firstShare(""))?.bytes);
 });

@@ -31,7 +31,7 @@ test("offline copy follows each change and opens during an outage", async () => 
   assert.equal(copies.lists, null, "nothing is stored unasked");
   await vault.copyTo(copies);
   await vault.add([BANK]);
-  await vault.remove(vault.entries.find(({ otp }) => otp?.issuer === "Shop") ?? assert.fail());
+  await vault.remove([vault.entries.find(({ otp }) => otp?.issuer === "Shop") ?? assert.fail()]);
 
   fake.next = ["away", "away"];
   const copy = await Vault.open(uuid, server, copies);
@@ -68,6 +68,6 @@ test("server that has lost the vault does not empty the copy", async () => {
 
   await Vault.open(uuid, new Server(new FakeVaultServer().fetch), copies);
   assert.equal(copies.lists?.own.length, 1);
-  await vault.remove(vault.entries[0] ?? assert.fail());
+  await vault.remove([vault.entries[0] ?? assert.fail()]);
   assert.equal(copies.lists?.own.length, 0, "its owner still can");
 });

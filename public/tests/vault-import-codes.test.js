@@ -26,8 +26,8 @@ const content = (/** @type {string | Buffer} */ file) => contentOf(new Uint8Arra
  */
 async function imported(file, password) {
   const format = formatOf(content(file));
-  const { otps, refusals } = await format.read(content(file), password ? { password } : undefined);
-  const entries = otps.map(
+  const { items, refusals } = await format.read(content(file), password ? { password } : undefined);
+  const entries = items.map(
     async (otp) =>
       `${otp.issuer}|${otp.account}|${await (otp.type === "hotp" ? hotp(otp, otp.counter) : totp(otp, NOW))}`,
   );

@@ -310,7 +310,7 @@ const plain = {
   KeePassXC: [
     KEEPASSXC.join("\n"),
     [
-      { ...SHOP, note: "Two\nlines" },
+      { ...SHOP, note: "Two\nlines", tags: ["Web"] },
       { ...STEAM, account: "" },
     ],
     refused("Odd: ada", 3, "period"),
@@ -354,39 +354,39 @@ async function attempt(file, password) {
   }
 }
 
-for (const [name, [file, otps, refusals]] of Object.entries(plain)) {
+for (const [name, [file, items, refusals]] of Object.entries(plain)) {
   test(`plain export is recognised and read: ${name || "a list of links"}`, async () => {
     const read = content(file);
     const format = formatOf(read);
     assert.equal(format.name, name);
     const outcome = await format.read(read);
-    assert.deepEqual(outcome.otps, otps);
+    assert.deepEqual(outcome.items, items);
     assert.deepEqual(outcome.refusals, refusals);
   });
 }
 
-for (const [name, [file, otps]] of Object.entries(encrypted)) {
+for (const [name, [file, items]] of Object.entries(encrypted)) {
   test(`encrypted export opens only with its password: ${name}`, async () => {
     const read = content(await file);
     const format = formatOf(read);
     assert.equal(format.name, name.trim());
-    assert.deepEqual((await format.read(read, { password: PASSWORD })).otps, otps);
+    assert.deepEqual((await format.read(read, { password: PASSWORD })).items, items);
     assert.equal(await attempt(await file), "locked");
     assert.equal(await attempt(await file, "wrong horse"), "password");
   });
 }
 
 test("numbers that are written as strings give the same entries", async () => {
-  for (const [name, [file, otps]] of Object.entries(plain)) {
+  for (const [name, [file, items]] of Object.entries(plain)) {
     const quoted = JSON.parse(JSON.stringify(file), (_, value) => (typeof value === "number" ? String(value) : value));
-    assert.deepEqual((await attempt(quoted)).otps, otps, name);
+    assert.deepEqual((await attempt(quoted)).items, items, name);
   }
 });
 
 test("Bitwarden CSV is read, and an account-bound export is rejected", async () => {
   const csv = `folder,favorite,type,name,notes,fields,reprompt,login_uri,login_username,login_password,login_totp\r\n,,login,Shop,"a, b",,0,,ada,word,${SHOP_LINK}\r\n,,note,None,,,0,,,,\r\n`;
   assert.equal(formatOf(content(csv)).name, "Bitwarden");
-  assert.deepEqual((await attempt(csv)).otps, [{ ...SHOP, note: "a, b" }]);
+  assert.deepEqual((await attempt(csv)).items, [{ ...SHOP, note: "a, b" }]);
   const bound = { encrypted: true, encKeyValidation_DO_NOT_EDIT: "2.a|b|c", folders: [], items: [] };
   assert.equal(await attempt(bound), "account-bound");
 });
@@ -394,7 +394,7 @@ test("Bitwarden CSV is read, and an account-bound export is rejected", async () 
 test("file with very many empty lines or columns is parsed, including a trailing empty column", async () => {
   assert.equal(await attempt("\n".repeat(1e6)), "unknown");
   const csv = `${",".repeat(1e5)}login_totp\n${"\n".repeat(1e5)}`;
-  assert.deepEqual(await attempt(csv), { otps: [], refusals: [], omissions: [] });
+  assert.deepEqual(await attempt(csv), { items: [], refusals: [], omissions: [] });
   assert.equal(formatOf(content("login_totp,")).name, "Bitwarden");
 });
 
@@ -491,10 +491,10 @@ test("entries with wrongly typed values are rejected individually", async () => 
     { type: "totp", name: { toString: 1 }, info: { secret: KEY, period: {} } },
   ];
 
-  const { otps, refusals } = await attempt({ version: 1, header: { slots: null }, db: { entries: malformed } });
+  const { items, refusals } = await attempt({ version: 1, header: { slots: null }, db: { entries: malformed } });
 
   assert.deepEqual(
-    otps.map((/** @type {{ account: string }} */ otp) => otp.account),
+    items.map((/** @type {{ account: string }} */ otp) => otp.account),
     [""],
   );
   assert.deepEqual(

@@ -35,7 +35,7 @@ test("export keeps notes and pins, and a QR code has neither", async () => {
   const exported = otps.map(formatAnnotated).join("\n");
 
   for (const file of [exported, `My backup\n${exported}`].map(contentOfText)) {
-    assert.deepEqual((await formatOf(file).read(file)).otps, otps);
+    assert.deepEqual((await formatOf(file).read(file)).items, otps);
   }
   assert.equal(format(ANNOTATED), format(SHOP));
 });
@@ -99,7 +99,7 @@ test("note that is too long, alone or with the existing one, is reported and lef
 
   assert.deepEqual(
     losses,
-    otps.map((otp) => ({ kind: "long-note", otp })),
+    otps.map((otp) => ({ kind: "long-note", item: otp })),
   );
   assert.deepEqual(accepted, [SHOP, { ...TOKEN, pinned: true }]);
   await assert.rejects(vault.add(otps), { code: "long-note" });

@@ -50,7 +50,7 @@ for (const [name, surround] of Object.entries(SURROUNDINGS)) {
     for (const link of [LINK, KEY_LAST, `${LINK}&issuer=Shop`]) {
       assert.deepEqual(
         read(surround(link)),
-        { otps: [SHOP], refusals: [], omissions: [], parts: null, isLinksOnly: true },
+        { items: [SHOP], refusals: [], omissions: [], parts: null, isLinksOnly: true },
         link,
       );
     }
@@ -64,21 +64,21 @@ test("link gets the names of its item in exports of Dashlane and Keeper", () => 
       records: [{ title: "Shop", login: "ada", notes: null, custom_fields: { "TFC:Keeper": UNNAMED } }],
     }),
   ];
-  for (const file of files) assert.deepEqual(read(file).otps, [SHOP], file);
+  for (const file of files) assert.deepEqual(read(file).items, [SHOP], file);
 });
 
 test("unencoded punctuation in a name does not end a link", () => {
   const issuer = "Ada's Shop, Inc. (new)";
   const link = `otpauth://totp/${issuer}:ada?secret=${KEY}&issuer=${issuer}&image=https://shop.example/a.png&${SETTINGS}`;
   for (const file of [`Use ${link} now`, `name,otp\n,${link}`])
-    assert.deepEqual(read(file).otps, [{ ...SHOP, issuer }], file);
-  assert.equal(read(`<a>${LINK}&issuer=Ada's Shop</a>`).otps[0].issuer, "Ada's Shop");
+    assert.deepEqual(read(file).items, [{ ...SHOP, issuer }], file);
+  assert.equal(read(`<a>${LINK}&issuer=Ada's Shop</a>`).items[0].issuer, "Ada's Shop");
 });
 
 test("words after a key do not join it, and a key in groups is refused instead of cut", () => {
-  assert.deepEqual(read(`${KEY_LAST} for the shop`).otps, [SHOP]);
-  const { otps, refusals } = read("Use otpauth://totp/Shop?secret=JBSW Y3DP EHPK 3PXP from home");
-  assert.deepEqual([otps, refusals], [[], [{ name: "Shop", place: 1, code: "secret" }]]);
+  assert.deepEqual(read(`${KEY_LAST} for the shop`).items, [SHOP]);
+  const { items, refusals } = read("Use otpauth://totp/Shop?secret=JBSW Y3DP EHPK 3PXP from home");
+  assert.deepEqual([items, refusals], [[], [{ name: "Shop", place: 1, code: "secret" }]]);
 });
 
 test("link that is cut short is refused", () => {
@@ -88,26 +88,26 @@ test("link that is cut short is refused", () => {
   );
 
   for (const link of [...cutKeys, ...cutSettings]) {
-    const { otps, refusals } = read(`Use ${link}`);
-    assert.deepEqual([otps, refusals.map(({ code }) => code)], [[], ["secret"]], link);
+    const { items, refusals } = read(`Use ${link}`);
+    assert.deepEqual([items, refusals.map(({ code }) => code)], [[], ["secret"]], link);
   }
 });
 
 test("a link from the source of an email is refused without the email's headers too", () => {
   const bare = `otpauth://totp/a?secret=${KEY}`;
   for (const link of [bare, `${bare}ABCDEFGHIJ&issuer=Shop`]) {
-    const { otps, refusals } = read(link.replaceAll("=", "=3D"));
-    assert.deepEqual([otps, refusals.map(({ code }) => code)], [[], ["secret"]], link);
+    const { items, refusals } = read(link.replaceAll("=", "=3D"));
+    assert.deepEqual([items, refusals.map(({ code }) => code)], [[], ["secret"]], link);
   }
 
   const key = `3D${KEY.slice(2)}`;
-  assert.equal(read(LINK.replace(KEY, key)).otps[0]?.secret, key);
+  assert.equal(read(LINK.replace(KEY, key)).items[0]?.secret, key);
 });
 
 test("each link has only its own settings", () => {
-  const { otps } = read(`steam://${KEY}\nUse otpauth://totp/a?secret=${KEY} and ${LINK}, not steam://run/440`);
+  const { items } = read(`steam://${KEY}\nUse otpauth://totp/a?secret=${KEY} and ${LINK}, not steam://run/440`);
   assert.deepEqual(
-    otps.map(({ digits }) => digits),
+    items.map(({ digits }) => digits),
     [5, 6, 8],
   );
 });

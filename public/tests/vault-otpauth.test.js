@@ -122,9 +122,9 @@ test("errors in a list are reported by line", () => {
   ];
 
   for (const end of ["\n", "\r\n", "\r"]) {
-    const { otps, refusals } = read({ text: lines.join(end) });
+    const { items, refusals } = read({ text: lines.join(end) });
     assert.deepEqual(
-      otps.map((otp) => otp.account),
+      items.map((otp) => otp.account),
       ["a", "b"],
     );
     const refused = [
@@ -135,7 +135,7 @@ test("errors in a list are reported by line", () => {
     assert.deepEqual(refusals, refused);
   }
 
-  assert.deepEqual(read({ text: "" }), { otps: [], refusals: [], omissions: [], parts: null });
+  assert.deepEqual(read({ text: "" }), { items: [], refusals: [], omissions: [], parts: null });
 });
 
 const EXPORT = "otpauth-migration://offline?data=";
@@ -158,13 +158,13 @@ test("Google Authenticator export is parsed as a list", () => {
   const pi = { ...DEFAULTS, issuer: "raspberrypi", account: "pi@raspberrypi", secret: "7KSQL2JTUDIS5EF65KLMRQIIGY" };
 
   assert.deepEqual(read({ text: published.join("\n") }), {
-    otps: [{ ...DEFAULTS, issuer: "Example", account: "alice@google.com" }, pi],
+    items: [{ ...DEFAULTS, issuer: "Example", account: "alice@google.com" }, pi],
     refusals: [],
     omissions: [],
     parts: null,
   });
   // A `+` that was not percent-encoded.
-  assert.deepEqual(read({ text: published[1].replaceAll("%2B", "+") }).otps, [pi]);
+  assert.deepEqual(read({ text: published[1].replaceAll("%2B", "+") }).items, [pi]);
 });
 
 test("each entry of an export is validated separately", () => {
@@ -184,7 +184,7 @@ test("each entry of an export is validated separately", () => {
     [...secret, ...varintField(6, 9)],
     secret,
   );
-  const { otps, refusals } = read({ text: `# lines\n${uri}` });
+  const { items, refusals } = read({ text: `# lines\n${uri}` });
   const { period: _, ...common } = { ...DEFAULTS, secret: "JBSWY3DPEE" };
   const counted = {
     ...common,
@@ -196,7 +196,7 @@ test("each entry of an export is validated separately", () => {
     counter: 42,
   };
 
-  assert.deepEqual(otps, [counted, { ...DEFAULTS, secret: "JBSWY3DPEE" }]);
+  assert.deepEqual(items, [counted, { ...DEFAULTS, secret: "JBSWY3DPEE" }]);
 
   const refused = ["algorithm", "secret", "digits", "type"].map((code) => ({
     name: code === "secret" ? "no secret" : "",
@@ -222,7 +222,7 @@ test("multi-part export reports its missing parts", () => {
 
   const complete = [2, 0, 1].map((index) => part(index, 7));
   assert.equal(partsOf(...complete), null);
-  assert.equal(read({ text: complete.join("\n") }).otps.length, 3);
+  assert.equal(read({ text: complete.join("\n") }).items.length, 3);
 });
 
 const UNREADABLE = [{ name: "", place: 1, code: "migration" }];

@@ -241,8 +241,8 @@ test("unknown blob format and unknown content get different errors", async () =>
 
   assert.deepEqual(
     await open(own, await sealed(JSON.stringify({ ...ENTRY, colour: "blue" }))),
-    ENTRY,
-    "what is new is passed over",
+    { ...ENTRY, unknown: { colour: "blue" } },
+    "what is new is kept apart",
   );
 
   const strange = [

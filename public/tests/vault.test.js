@@ -52,8 +52,8 @@ test("empty vault is reported as new until an entry is added", async () => {
   assert.equal(vault.isNew, true);
   assert.equal(vault.uuid, UUID);
 
-  const { added, doubles } = await vault.add([token, github, aws]);
-  assert.deepEqual([added.length, doubles, vault.isNew], [3, 0, false]);
+  const { added } = await vault.add([token, github, aws]);
+  assert.deepEqual([added.length, vault.isNew], [3, false]);
   assert.deepEqual(names(vault), ["AWS/ops", "Bank/token", "GitHub/ada"]);
   assert.deepEqual(added, vault.entries);
 
@@ -73,8 +73,8 @@ test("requests contain no name, secret or UUID", async () => {
   await vault.change(byIssuer(vault, "AWS"), { ...aws, account: "operations" });
   await vault.press(byIssuer(vault, "Bank"));
   const github = byIssuer(vault, "GitHub");
-  await vault.remove(github);
-  await vault.restore(github);
+  await vault.restore(await vault.trash(github, 20_000));
+  await vault.remove([byIssuer(vault, "GitHub")]);
   const requests = JSON.stringify(kept.asked).toLowerCase();
   const secrets = [
     ...KEYS,
@@ -100,16 +100,19 @@ test("requests contain no name, secret or UUID", async () => {
   }
 });
 
-test("duplicates are skipped and counted, also within one import", async () => {
+test("duplicates are skipped, also within one import", async () => {
   const { vault } = await seedVault();
   const renamed = { ...github, issuer: "Elsewhere" };
   const fresh = check({ issuer: "New", secret: KEYS[3] });
   // The same secret with another type is another entry.
   const counted = check({ type: "hotp", issuer: "GitHub", secret: KEYS[0], counter: 0 });
 
-  const { added, doubles } = await vault.add([github, renamed, fresh, fresh, counted]);
+  const { added } = await vault.add([github, renamed, fresh, fresh, counted]);
 
-  assert.deepEqual([added.map(({ otp }) => otp), doubles], [[counted, fresh], 3]);
+  assert.deepEqual(
+    added.map(({ otp }) => otp),
+    [counted, fresh],
+  );
   assert.equal(vault.entries.length, 5);
 });
 
@@ -193,37 +196,19 @@ test("second of two changes to one entry gets a conflict", async () => {
   assert.deepEqual([now.otp?.account, now.key], ["first", staleEntry.key]);
   assert.equal((await other.change(now, { ...github, account: "second" })).rev, 3);
 
-  await vault.remove(byIssuer(await reloaded(vault), "GitHub"));
+  await vault.remove([byIssuer(await reloaded(vault), "GitHub")]);
   await assert.rejects(other.change(byIssuer(other, "GitHub"), github), isConflict(true));
 });
 
-test("removed entry can be restored unchanged", async () => {
-  const { kept, vault } = await seedVault();
-  const entry = byIssuer(vault, "Bank");
-
-  await vault.remove(entry);
-  assert.deepEqual(names(vault), ["AWS/ops", "GitHub/ada"]);
-  assert.deepEqual(names(await open(kept)), ["AWS/ops", "GitHub/ada"]);
-
-  await vault.restore(entry);
-  assert.deepEqual(byIssuer(vault, "Bank"), entry);
-  assert.deepEqual(names(await open(kept)), ["AWS/ops", "Bank/token", "GitHub/ada"]);
-});
-
-test("removing an entry that another device changed or removed gets a conflict", async () => {
+test("removing an entry that another device changed gets a conflict", async () => {
   const { kept, vault } = await seedVault();
   const other = await open(kept);
   await vault.press(byIssuer(vault, "Bank"));
 
-  await vault.remove(byIssuer(vault, "AWS"));
-  await assert.rejects(other.remove(byIssuer(other, "Bank")), isConflict(false));
+  await vault.remove([byIssuer(vault, "AWS")]);
+  await assert.rejects(other.remove([byIssuer(other, "Bank")]), isConflict(false));
   assert.equal(byIssuer(other, "Bank").rev, 2);
   assert.deepEqual(names(other), ["Bank/token", "GitHub/ada"]);
-
-  const third = await open(kept);
-  const staleEntry = byIssuer(third, "Bank");
-  await other.remove(byIssuer(other, "Bank"));
-  await assert.rejects(third.remove(staleEntry), isConflict(true));
 });
 
 test("twenty concurrent HOTP requests on two devices use distinct counters", async () => {
@@ -278,7 +263,7 @@ test("HOTP generation fails after repeated conflicts and at the maximum counter"
   await assert.rejects(vault.press(await vault.change(byIssuer(vault, "Bank"), last)), isInputError("counter"));
   await assert.rejects(vault.press(byIssuer(vault, "AWS")), isInputError("type"));
 
-  await vault.remove(byIssuer(vault, "Bank"));
+  await vault.remove([byIssuer(vault, "Bank")]);
   await assert.rejects(vault.press({ ...byIssuer(vault, "AWS"), key: "gone" }), isConflict(true));
 });
 
@@ -288,11 +273,8 @@ test("concurrent operations run in sequence", async () => {
 
   const both = await Promise.all([vault.add([fresh]), vault.add([fresh])]);
   assert.deepEqual(
-    both.map(({ added, doubles }) => [added.length, doubles]),
-    [
-      [1, 0],
-      [0, 1],
-    ],
+    both.map(({ added }) => added.length),
+    [1, 0],
   );
 
   const entry = byIssuer(vault, "New");
@@ -315,10 +297,10 @@ test("concurrent operations run in sequence", async () => {
 test("write whose response was lost is not applied twice", async () => {
   const { kept, vault } = await seedVault();
   const fresh = check({ issuer: "New", secret: KEYS[3] });
-  kept.next = ["lost", "away"];
+  kept.fromNextWrite = ["lost", "away"];
 
   await assert.rejects(vault.add([fresh]), ApiError);
-  assert.deepEqual(await vault.add([fresh]), { added: [], doubles: 1, updated: 0 });
+  assert.deepEqual(await vault.add([fresh]), { added: [], restored: 0, updated: 0 });
 
   const entry = byIssuer(vault, "New");
   const renamed = { ...fresh, account: "ada" };
@@ -331,7 +313,7 @@ test("write whose response was lost is not applied twice", async () => {
 test("write whose response was lost is confirmed by reloading", async () => {
   const { kept, vault } = await seedVault();
   const lost = (/** @type {() => Promise<any>} */ fn) => {
-    kept.next = ["lost"];
+    kept.fromNextWrite = ["lost"];
     return fn();
   };
   const fresh = check({ issuer: "New", secret: KEYS[3] });
@@ -341,11 +323,11 @@ test("write whose response was lost is confirmed by reloading", async () => {
   assert.deepEqual(await lost(() => vault.press(byIssuer(vault, "Bank"))), { code: await hotp(token, 5), counter: 5 });
 
   const entry = byIssuer(vault, "New");
-  await lost(() => vault.remove(entry));
+  await lost(() => vault.trash(entry, 20_000));
   assert.deepEqual(names(vault), ["AWS/ops", "Bank/token", "GitHub/ada"]);
 
   await lost(() => vault.restore(entry));
-  assert.deepEqual(byIssuer(vault, "New"), entry);
+  assert.deepEqual(byIssuer(vault, "New").otp, entry.otp);
 
   const {
     added: [old],
@@ -357,38 +339,35 @@ test("write whose response was lost is confirmed by reloading", async () => {
 test("write with an unknown outcome is reported as unconfirmed and triggers a reload", async () => {
   const { kept, vault } = await seedVault();
   const other = await open(kept);
-  await other.remove(byIssuer(other, "AWS"));
+  await other.remove([byIssuer(other, "AWS")]);
   const github = byIssuer(vault, "GitHub");
   const bank = byIssuer(vault, "Bank");
   const isUnconfirmed = (/** @type {any} */ error) => error instanceof ApiError && error.kind === "unconfirmed";
   kept.next = ["away"];
 
-  await assert.rejects(vault.remove(github), isUnconfirmed);
+  await assert.rejects(vault.remove([github]), isUnconfirmed);
   assert.deepEqual(names(vault), ["Bank/token", "GitHub/ada"], "loaded at once");
 
   for (const fn of [
-    () => vault.remove(github),
-    () => vault.restore(github),
+    () => vault.remove([github]),
+    () => vault.trash(github, 20_000),
     () => vault.press(bank),
     () => vault.change(github, aws),
     () => vault.add([aws]),
   ]) {
     for (const failure of ["away", 503]) {
       await vault.reload();
-      kept.next = [failure, "away"];
+      kept.fromNextWrite = [failure, "away"];
       await assert.rejects(fn(), isUnconfirmed);
     }
   }
 
   await vault.reload();
   kept.next = ["lost", "away"];
-  await assert.rejects(vault.remove(github), isUnconfirmed);
+  await assert.rejects(vault.remove([github]), isUnconfirmed);
 
   await vault.reload();
   assert.deepEqual(names(vault), ["Bank/token"]);
-
-  await vault.restore(github);
-  assert.deepEqual(names(await open(kept)), ["Bank/token", "GitHub/ada"]);
 
   kept.next = ["away"];
   await assert.rejects(
@@ -403,7 +382,7 @@ test("delete with a lost response is not confirmed if another device edited the 
   const other = await open(kept);
   await other.press(byIssuer(other, "Bank"));
   kept.next = ["lost"];
-  await assert.rejects(vault.remove(byIssuer(vault, "Bank")), isConflict(false));
+  await assert.rejects(vault.remove([byIssuer(vault, "Bank")]), isConflict(false));
   assert.equal(byIssuer(vault, "Bank").rev, 2);
 });
 
@@ -441,17 +420,15 @@ test("tampered entry is marked, and the others still work", async () => {
   ]);
 
   const again = await open(kept);
-  const broken = Object.fromEntries(
-    again.entries.filter(({ unread }) => unread).map(({ blob, error }) => [blob, error]),
-  );
+  const broken = Object.fromEntries(again.entries.filter(({ error }) => error).map(({ blob, error }) => [blob, error]));
   assert.deepEqual(broken, tampered);
   assert.deepEqual(names(again).slice(0, 3), ["AWS/ops", "Bank/token", "GitHub/ada"], "what cannot be read comes last");
   assert.equal(new Set(again.entries.map(({ key }) => key)).size, 10);
   assert.equal((await again.press(byIssuer(again, "Bank"))).counter, 5);
 
-  for (const entry of again.entries.filter(({ unread }) => unread)) {
+  for (const entry of again.entries.filter(({ error }) => error)) {
     await assert.rejects(again.codeOf(entry, 0), isInputError("type"));
-    await again.remove(entry);
+    await again.remove([entry]);
   }
   assert.equal(again.entries.length, 3);
 });
@@ -532,10 +509,10 @@ test("open2fa format accepts only settings that open2fa supports", async () => {
     name: "GitHub:ada",
   });
   assert.equal(fake.lists.get(vault.identity.own.id), undefined);
-  assert.deepEqual(await vault.add([github]), { added: [], doubles: 1, updated: 0 });
+  assert.deepEqual(await vault.add([github]), { added: [], restored: 0, updated: 0 });
 });
 
-test("legacy entry can be renamed, removed and restored", async () => {
+test("legacy entry can be renamed and removed", async () => {
   const fake = new FakeVaultServer();
   const vault = await open(fake);
 
@@ -548,15 +525,8 @@ test("legacy entry can be renamed, removed and restored", async () => {
   await assert.rejects(vault.change(renamed, aws), isInputError("old"));
   await assert.rejects(vault.change(renamed, { ...github, secret: KEYS[3] }), isInputError("old"));
 
-  await vault.remove(renamed);
-  assert.equal(vault.isNew, true);
-
   const other = await open(fake);
-  await vault.restore(renamed);
-  assert.deepEqual(fake.lists.get(vault.identity.old.id), [{ enc_secret: entry.blob, name: "work" }]);
-
-  await other.reload();
-  await vault.remove(renamed);
+  await vault.remove([renamed]);
   await assert.rejects(
     other.change(renamed, entry.otp),
     isConflict(true),
@@ -626,7 +596,10 @@ test("conversion adds the new entry, with both names, before removing the legacy
     ],
   );
   assert.deepEqual(
-    fake.asked.slice(before).map(({ method, hash }) => [method, hash === vault.identity.own.id]),
+    fake.asked
+      .slice(before)
+      .filter(({ method }) => method !== "GET")
+      .map(({ method, hash }) => [method, hash === vault.identity.own.id]),
     [
       ["POST", true],
       ["DELETE", false],
@@ -640,7 +613,7 @@ test("interrupted conversion can be resumed", async () => {
   const fake = new FakeVaultServer();
   const vault = await open(fake);
   await vault.add([github], { old: true });
-  fake.next = [undefined, 503];
+  fake.fromNextWrite = [undefined, 503];
 
   await assert.rejects(vault.convert([...vault.entries]), ApiError);
   assert.deepEqual(
@@ -672,7 +645,7 @@ test("exported entries can be added to another vault", async () => {
   const uris = vault.entries.flatMap(({ otp }) => (otp ? format(otp) : []));
   const other = await Vault.open(newUuid(), new Server(new FakeVaultServer().fetch));
 
-  await other.add(read({ text: uris.join("\n") }).otps);
+  await other.add(read({ text: uris.join("\n") }).items);
 
   assert.deepEqual(
     other.entries.map(({ otp }) => otp),

@@ -11,13 +11,16 @@ import { seal } from "./sealed.js";
 /**
  * @typedef {import("./entries.js").Entry} Entry
  * @typedef {import("./identity.js").Identity} Identity
- * @typedef {import("./otp.js").Otp} Otp
+ * @typedef {import("./otp.js").Item} Item
  * @typedef {import("./server.js").Upload} Upload
  * @typedef {import("./server.js").Stored} Stored
  * @typedef {import("./server.js").Server} Server
  * @typedef {"own" | "old"} Format
  * @typedef {Pick<typeof import("./copies.js"), "read" | "write">} Copies
  */
+
+/** The maximum number of entries in each list of a vault, including those in the trash. */
+export const MAX_ENTRIES = 1000;
 
 /** The maximum number of entries in one request. */
 const BATCH = 200;
@@ -30,8 +33,12 @@ export class Contents {
   #lists = { own: [], old: [] };
   /** The offline store, if enabled. @type {Copies | null} */
   #copies;
-  /** Sorted by issuer, then by account. @type {readonly Entry[]} */
+  /** All entries, including those in the trash, sorted by issuer and then by account. @type {readonly Entry[]} */
   entries = [];
+  /** The marker of a secret whose replacement is not finished (see `replacement.js`). @type {Entry | undefined} */
+  marker;
+  /** Whether the vault had entries when it was loaded, and something other than this tab has removed them all. */
+  wasEmptied = false;
 
   /** @param {Identity} identity @param {Server} server @param {Copies | null} copies */
   constructor(identity, server, copies) {
@@ -52,12 +59,20 @@ export class Contents {
     return this.#lists.own.length + this.#lists.old.length === 0;
   }
 
+  /** How many more entries fit into our own list. */
+  get room() {
+    return MAX_ENTRIES - this.#lists.own.length;
+  }
+
   async load() {
     const { own, old } = this.#identity;
     const [ours, theirs] = await Promise.all([this.#server.list(own.id), this.#server.list(old.id)]);
-    // If the server has lost the vault, the offline copy may be the last one.
-    const isMissing = ours.length + theirs.length === 0;
-    await this.#update({ own: ours, old: theirs }, isMissing ? null : this.#copies);
+    await this.#loaded({ own: ours, old: theirs });
+  }
+
+  /** Like `load`, but skips open2fa's list if it was empty. Most vaults do not have that list. */
+  refresh() {
+    return this.#lists.old.length > 0 ? this.load() : this.loadOne("own");
   }
 
   /** Sets or clears the store for offline copies. @param {Copies | null} copies */
@@ -75,12 +90,25 @@ export class Contents {
 
   /** Loads only one list, because the server limits requests for lists that do not exist. @param {Format} format */
   async loadOne(format) {
-    await this.#update({ ...this.#lists, [format]: await this.#server.list(this.#identity[format].id) });
+    await this.#loaded({ ...this.#lists, [format]: await this.#server.list(this.#identity[format].id) });
   }
 
-  /** Adds new entries and returns them. @param {Format} format @param {Otp[]} otps @returns {Promise<Entry[]>} */
-  async add(format, otps) {
-    const totps = await Promise.all(otps.map((otp) => this.#seal(format, otp)));
+  /** @param {Record<Format, Stored[]>} lists */
+  async #loaded(lists) {
+    const isMissing = lists.own.length + lists.old.length === 0;
+    this.wasEmptied = isMissing && (this.wasEmptied || !this.isEmpty);
+    // If the server has lost the vault, the offline copy may be the last one.
+    await this.#update(lists, isMissing ? null : this.#copies);
+  }
+
+  /**
+   * Adds new entries and returns them.
+   * @param {Format} format
+   * @param {(Item & { trashedOn?: number })[]} items
+   * @returns {Promise<Entry[]>}
+   */
+  async add(format, items) {
+    const totps = await Promise.all(items.map((item) => this.#seal(format, item)));
     await this.send(format, totps);
     const blobs = new Set(totps.map((item) => item.enc_secret));
     return this.entries.filter((entry) => entry.format === format && blobs.has(entry.blob));
@@ -99,20 +127,21 @@ export class Contents {
    * Writes the next revision of an entry in our format. Returns `false` if the entry was changed or removed in the
    * meantime.
    * @param {Entry} entry
-   * @param {Otp} otp
+   * @param {Item} item
+   * @param {number | undefined} trashedOn
    */
-  async replace(entry, otp) {
-    const blob = await seal(this.#identity.own, { v: 2, id: entry.id, rev: entry.rev + 1, ...otp });
-    return this.#put("own", entry.blob, { enc_secret: blob, name: null });
+  async replace({ id, rev, unknown, blob }, item, trashedOn) {
+    const enc_secret = await seal(this.#identity.own, { v: 2, id, rev: rev + 1, ...item, trashedOn, unknown });
+    return this.put("own", blob, { enc_secret, name: null });
   }
 
   /** Renames a legacy entry. Returns `false` if it does not exist any more. @param {Entry} entry @param {string} name */
   rename(entry, name) {
-    return this.#put("old", entry.blob, { enc_secret: entry.blob, name });
+    return this.put("old", entry.blob, { enc_secret: entry.blob, name });
   }
 
-  /** @param {Format} format @param {string} replaces @param {Stored} item */
-  async #put(format, replaces, item) {
+  /** Puts `item` in the place of a blob. Returns `false` if that is gone. @param {Format} format @param {string} replaces @param {Stored} item */
+  async put(format, replaces, item) {
     const replace = () => this.#server.replace(this.#identity[format].id, replaces, item.enc_secret, item.name);
     const isDone = (/** @type {Stored[]} */ items) =>
       items.some(({ enc_secret, name }) => enc_secret === item.enc_secret && name === item.name);
@@ -122,8 +151,18 @@ export class Contents {
     return true;
   }
 
-  /** Removes entries. @param {Format} format @param {Upload[]} totps @returns {Promise<number>} how many existed */
-  async remove(format, totps) {
+  /** Removes entries, unless they have changed. @param {readonly Entry[]} entries @returns {Promise<number>} how many existed */
+  async remove(entries) {
+    let count = 0;
+    for (const format of /** @type {const} */ (["old", "own"])) {
+      const totps = entries.filter((entry) => entry.format === format).map(({ blob }) => ({ enc_secret: blob }));
+      if (totps.length > 0) count += await this.#remove(format, totps);
+    }
+    return count;
+  }
+
+  /** @param {Format} format @param {Upload[]} totps */
+  async #remove(format, totps) {
     let count = 0;
     for (const chunk of chunks(totps)) {
       const remove = () => this.#server.remove(this.#identity[format].id, chunk);
@@ -132,6 +171,8 @@ export class Contents {
     }
     const blobs = new Set(totps.map((item) => item.enc_secret));
     await this.#update({ ...this.#lists, [format]: this.#lists[format].filter((item) => !blobs.has(item.enc_secret)) });
+    // After a lost response, the list was loaded again, and this deletion looked like that of another device.
+    if (count > 0) this.wasEmptied = false;
     return count;
   }
 
@@ -165,17 +206,19 @@ export class Contents {
 
   /** @param {Record<Format, Stored[]>} lists */
   async #update(lists, copies = this.#copies) {
-    this.entries = await this.#reader.read(lists.own, lists.old);
+    const all = await this.#reader.read(lists.own, lists.old);
+    this.marker = all.find(({ previousSecret }) => previousSecret);
+    this.entries = all.filter(({ previousSecret }) => !previousSecret);
     this.#lists = lists;
     // A full disk must not block the vault.
     await copies?.write(this.#identity, lists).catch((error) => reportError(error));
   }
 
-  /** @param {Format} format @param {Otp} otp @returns {Promise<Upload>} */
-  async #seal(format, otp) {
+  /** @param {Format} format @param {Item} item @returns {Promise<Upload>} */
+  async #seal(format, item) {
     const { own, old } = this.#identity;
-    if (format === "old") return { enc_secret: await sealOld(old, otp.secret), name: nameOf(otp) };
-    return { enc_secret: await seal(own, { v: 2, id: newUuid(), rev: 1, ...otp }), name: null };
+    if (format === "old") return { enc_secret: await sealOld(old, item.secret), name: nameOf(item) };
+    return { enc_secret: await seal(own, { v: 2, id: newUuid(), rev: 1, ...item }), name: null };
   }
 }
 

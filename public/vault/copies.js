@@ -31,8 +31,11 @@ export async function read(identity) {
   return plain ? JSON.parse(new TextDecoder().decode(plain)) : null;
 }
 
-/** Upgrades the database now, and not only when a vault next opens. */
-export const upgradeNow = () => run("readonly", (store) => store.count());
+/** Deletes the copy of one vault. @param {Identity} identity */
+export async function remove(identity) {
+  const name = await nameOf(identity);
+  await run("readwrite", (store) => store.delete(name));
+}
 
 /** Deletes everything that is stored here. */
 export const clear = () => settled(indexedDB.deleteDatabase(DATABASE));

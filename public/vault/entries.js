@@ -8,6 +8,7 @@ import { open } from "./sealed.js";
 
 /**
  * @typedef {import("./identity.js").Identity} Identity
+ * @typedef {import("./otp.js").Item} Item
  * @typedef {import("./otp.js").Otp} Otp
  * @typedef {import("./server.js").Stored} Stored
  *
@@ -16,12 +17,18 @@ import { open } from "./sealed.js";
  * @property {"own" | "old"} format
  * @property {string} blob the sealed entry on the server
  * @property {string | null} name the name on the server, for an old entry
- * @property {Otp | null} otp `null` if it cannot be read
+ * @property {Item | null} item `null` if it cannot be read
+ * @property {Otp | null} otp the item if it gives codes, and so `null` for a quorum's share
  * @property {string | null} error an InputError's code: `shape`, `changed`, `content`, or `superseded` (there is a later revision)
  * @property {number} rev 0 for an old entry
  * @property {string} id empty for an old entry
- * @property {boolean} unread whether `otp` is `null`
+ * @property {number} [trashedOn] the day on which it was moved to the trash, in days since 1970
+ * @property {Record<string, unknown>} [unknown] the members that a later version has written
+ * @property {string} [previousSecret] only on the marker of a replaced secret, which has no item
  */
+
+/** Returns whether an entry is in the trash. One that cannot be read never is. @param {Entry} entry */
+export const isTrashed = ({ item, trashedOn }) => item !== null && trashedOn !== undefined;
 
 /** Decrypts entries and caches the results. */
 export class Reader {
@@ -64,7 +71,7 @@ export class Reader {
         seen.add(entry.id);
         return entry;
       }
-      return { ...entry, key: this.#key(`blob ${entry.blob}`), otp: null, error: "superseded", unread: true };
+      return { ...entry, key: this.#key(`blob ${entry.blob}`), item: null, otp: null, error: "superseded" };
     });
   }
 
@@ -78,8 +85,10 @@ export class Reader {
   async #own({ enc_secret: blob }) {
     const base = { format: /** @type {const} */ ("own"), blob, name: null };
     try {
-      const { v: _, id, rev, ...otp } = await open(this.#identity.own, blob);
-      return { ...base, key: this.#key(`own ${id}`), otp, error: null, rev, id, unread: false };
+      const { v: _, id, rev, trashedOn, unknown, ...item } = await open(this.#identity.own, blob);
+      const entry = { ...base, key: this.#key(`own ${id}`), error: null, rev, id, trashedOn, unknown };
+      if (item.type === "replacement") return { ...entry, item: null, otp: null, previousSecret: item.secret };
+      return { ...entry, item, otp: item.type === "share" ? null : item };
     } catch (error) {
       return { ...base, key: this.#key(`blob ${blob}`), ...broken(error) };
     }
@@ -90,7 +99,7 @@ export class Reader {
     const base = { key: this.#key(`old ${blob}`), format: /** @type {const} */ ("old"), blob, name };
     try {
       const otp = fromOld(await openOld(this.#identity.old, blob), name ?? "");
-      return { ...base, otp, error: null, rev: 0, id: "", unread: false };
+      return { ...base, item: otp, otp, error: null, rev: 0, id: "" };
     } catch (error) {
       return { ...base, ...broken(error) };
     }
@@ -107,13 +116,13 @@ export class Reader {
 /** @param {unknown} error */
 function broken(error) {
   if (!(error instanceof InputError)) throw error;
-  return { otp: null, error: error.code, rev: 0, id: "", unread: true };
+  return { item: null, otp: null, error: error.code, rev: 0, id: "" };
 }
 
 const COLLATOR = new Intl.Collator(undefined, { sensitivity: "accent", numeric: true });
 
 /** Sorts by issuer, then by account; unreadable entries come last. @param {Entry} a @param {Entry} b */
 function compare(a, b) {
-  if (!a.otp || !b.otp) return Number(!a.otp) - Number(!b.otp);
-  return COLLATOR.compare(a.otp.issuer, b.otp.issuer) || COLLATOR.compare(a.otp.account, b.otp.account);
+  if (!a.item || !b.item) return Number(!a.item) - Number(!b.item);
+  return COLLATOR.compare(a.item.issuer, b.item.issuer) || COLLATOR.compare(a.item.account, b.item.account);
 }

@@ -19,7 +19,7 @@ export class InputError extends Error {
 
 /**
  * A request to the server failed. `unconfirmed`: a write got no clear response, so it may have been done.
- * @typedef {"offline" | "busy" | "full" | "down" | "refused" | "unconfirmed"} Kind
+ * @typedef {"offline" | "busy" | "full" | "account-required" | "down" | "refused" | "unconfirmed"} Kind
  */
 export class ApiError extends Error {
   /**

@@ -1,59 +1,80 @@
 // @ts-check
-/** Plans how entries join a vault. A duplicate, which has the type and secret of another entry, adds its note and pin to that. */
-import { check, same } from "./otp.js";
+/**
+ * Plans how entries join a vault. A duplicate, which has the type and secret of another entry, adds its note, pin and
+ * tags to that entry, and brings it back from the trash.
+ */
+import { isTrashed } from "./entries.js";
+import { checkItem, same } from "./otp.js";
 import { fits } from "./sealed.js";
 
 /**
  * @typedef {import("./entries.js").Entry} Entry
- * @typedef {import("./otp.js").Otp} Otp
+ * @typedef {import("./otp.js").Item} Item
+ * @typedef {"long-note" | "long-tags" | "old-format"} LossKind
  *
  * @typedef {object} Plan
- * @property {Otp[]} fresh the entries to add
- * @property {Map<Entry, Otp>} updates the entries of the vault that gain a note or a pin
- * @property {{ kind: "long-note" | "old-format", otp: Otp }[]} losses the notes and pins that the vault cannot hold
- * @property {Otp[]} accepted the input without those notes and pins
+ * @property {Item[]} fresh the entries to add
+ * @property {Map<Entry, Item>} updates the entries of the vault that leave the trash, or gain a note, a pin or tags
+ * @property {{ kind: LossKind, item: Item }[]} losses the notes, pins and tags that the vault cannot hold
+ * @property {Item[]} accepted the input without those notes, pins and tags
  */
 
-/** @param {Otp[]} otps @param {readonly Entry[]} entries @returns {Plan} */
-export function planMerge(otps, entries) {
+/** What is left out of an entry that is too large, from the smallest loss to the largest. @type {LossKind[][]} */
+const REDUCTIONS = [[], ["long-tags"], ["long-note"], ["long-note", "long-tags"]];
+
+/** The fields that each kind of loss empties. */
+const EMPTIED = {
+  "long-note": { note: "" },
+  "long-tags": { tags: [] },
+  "old-format": { note: "", pinned: false, tags: [] },
+};
+
+/** @param {Item[]} items @param {readonly Entry[]} entries @returns {Plan} */
+export function planMerge(items, entries) {
   const existing = byKey(entries);
-  /** @type {Map<string, Otp>} */
+  /** @type {Map<string, Item>} */
   const merged = new Map();
   /** @type {Plan} */
   const plan = { fresh: [], updates: new Map(), losses: [], accepted: [] };
 
-  for (const otp of otps) {
-    const entry = existing.get(keyOf(otp));
-    const bare = check({ ...otp, note: "", pinned: false });
-    const target = merged.get(keyOf(otp)) ?? entry?.otp ?? bare;
+  for (const item of items) {
+    const entry = existing.get(keyOf(item));
+    const bare = without(item, ["old-format"]);
+    const target = merged.get(keyOf(item)) ?? entry?.item ?? bare;
 
-    let accepted = otp;
-    if (entry?.format === "old" && !same(otp, bare)) {
-      plan.losses.push({ kind: "old-format", otp });
-      accepted = bare;
-    } else if (!fits(annotate(target, otp))) {
-      plan.losses.push({ kind: "long-note", otp });
-      accepted = check({ ...otp, note: "" });
-    }
+    /** @type {LossKind[]} */
+    const losses =
+      entry?.format === "old" && !same(item, bare)
+        ? ["old-format"]
+        : (REDUCTIONS.find((kinds) => fits(annotate(target, without(item, kinds)))) ?? []);
+    const accepted = without(item, losses);
+
+    plan.losses.push(...losses.map((kind) => ({ kind, item })));
     plan.accepted.push(accepted);
-    merged.set(keyOf(otp), annotate(target, accepted));
+    merged.set(keyOf(item), annotate(target, accepted));
   }
 
-  for (const [key, otp] of merged) {
+  for (const [key, item] of merged) {
     const entry = existing.get(key);
-    if (!entry?.otp) plan.fresh.push(otp);
-    else if (!same(entry.otp, otp)) plan.updates.set(entry, otp);
+    if (!entry?.item) plan.fresh.push(item);
+    else if (isTrashed(entry) || !same(entry.item, item)) plan.updates.set(entry, item);
   }
   return plan;
 }
 
+/** @param {Item} item @param {LossKind[]} losses */
+const without = (item, losses) => losses.reduce((rest, kind) => checkItem({ ...rest, ...EMPTIED[kind] }), item);
+
 /**
- * Returns `target` with the note and the pin of `source` added to its own.
- * @param {Otp} target
- * @param {{ note?: string, pinned?: boolean }} source
+ * Returns `target` with the note, the pin and the tags of `source` added to its own.
+ * @template {Item} T
+ * @param {T} target
+ * @param {import("./otp.js").Annotations} source
  */
 export function annotate(target, source) {
-  return check({ ...target, note: joinNotes(target.note, source.note), pinned: target.pinned || source.pinned });
+  const note = joinNotes(target.note, source.note);
+  const pinned = target.pinned || source.pinned;
+  return /** @type {T} */ (checkItem({ ...target, note, pinned, tags: [target.tags, source.tags] }));
 }
 
 /** Joins two notes with a blank line. If one already contains the other as whole lines, returns only the longer one. */
@@ -65,15 +86,18 @@ export function joinNotes(first = "", second = "") {
   return `${first}\n\n${second}`;
 }
 
-/** @param {Otp} otp */
+/** @param {Item} item */
 const keyOf = ({ type, secret }) => `${type} ${secret}`;
 
-/** Prefers our format where a vault has a key in both. @param {readonly Entry[]} entries */
+/** Where a vault has a key twice, prefers an entry outside the trash, and then our format. @param {readonly Entry[]} entries */
 function byKey(entries) {
+  const rank = (/** @type {Entry} */ entry) => (isTrashed(entry) ? 0 : entry.format === "old" ? 1 : 2);
   /** @type {Map<string, Entry>} */
   const found = new Map();
   for (const entry of entries) {
-    if (entry.otp && found.get(keyOf(entry.otp))?.format !== "own") found.set(keyOf(entry.otp), entry);
+    if (!entry.item) continue;
+    const other = found.get(keyOf(entry.item));
+    if (!other || rank(entry) > rank(other)) found.set(keyOf(entry.item), entry);
   }
   return found;
 }

@@ -9,6 +9,7 @@ import { check } from "./otp.js";
 
 /**
  * @typedef {import("./identity.js").ListKey} ListKey
+ * @typedef {import("./otp.js").Item} Item
  * @typedef {import("./otp.js").Otp} Otp
  */
 
@@ -55,13 +56,13 @@ export function fromOld(secret, name) {
   return check({ type: "totp", secret, account: name.slice(0, 200) });
 }
 
-/** Returns whether open2fa supports this entry's settings. It has no notes or pins. @param {Otp} otp */
-export function fitsOld(otp) {
-  if (otp.note || otp.pinned) return false;
-  return otp.type === "totp" && otp.algorithm === "SHA1" && otp.digits === 6 && otp.period === 30;
+/** Returns whether open2fa supports this entry's settings. It has no notes, pins or tags. @param {Item} item */
+export function fitsOld(item) {
+  if (item.note || item.pinned || item.tags) return false;
+  return item.type === "totp" && item.algorithm === "SHA1" && item.digits === 6 && item.period === 30;
 }
 
-/** Joins issuer and account into open2fa's single name. @param {Otp} otp */
+/** Joins issuer and account into open2fa's single name. @param {{ issuer: string, account: string }} names */
 export function nameOf({ issuer, account }) {
   return issuer && account ? `${issuer}:${account}` : issuer || account;
 }

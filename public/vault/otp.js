@@ -5,18 +5,21 @@ import { InputError } from "./error.js";
 
 /**
  * @typedef {"SHA1" | "SHA256" | "SHA512"} Algorithm
- * @typedef {{ note?: string, pinned?: boolean }} Annotations each is absent if it would be empty or false
+ * @typedef {{ note?: string, pinned?: boolean, tags?: string[] }} Annotations each is absent if it would be empty or false
  * @typedef {Annotations & { issuer: string, account: string, secret: string, algorithm: Algorithm, digits: number }} Common
  * `secret`: base32, upper case, unpadded
  * @typedef {Common & { type: "totp" | "steam", period: number }} Totp `period`: in seconds; `steam`: the codes have
  * letters
  * @typedef {Common & { type: "hotp", counter: number }} Hotp `counter`: that of the next code, 0 to 2^53 - 1
  * @typedef {Totp | Hotp} Otp
+ * @typedef {Annotations & { type: "share", issuer: string, account: string, secret: string }} Share a share of a quorum.
+ * `issuer`: the quorum's purpose; `secret`: the share as one line, `PREFIX$INDEX$DATA`
+ * @typedef {Otp | Share} Item what an entry holds
  * @typedef {Partial<Record<"type" | "issuer" | "account" | "secret" | "algorithm" | "digits" | "period" | "counter" | keyof Annotations, unknown>>} Fields
  * as typed or read. Missing or empty fields get their default, except secret and counter, which have none
  */
 
-/** The maximum length of a name, in characters. It ensures that every entry without a note fits into the server's limit. */
+/** The maximum length of a name, in characters. It ensures that every entry without a note or tags fits into the server's limit. */
 const MAX_NAME = 200;
 
 /** The maximum length of a secret in base32 characters: 2,048 bits, four times what SHA512 needs. */
@@ -28,6 +31,9 @@ const MAX_DIGITS = 10;
 
 /** The maximum period in seconds. */
 const MAX_PERIOD = 86_400;
+
+/** The form of a quorum's share. `../quorum/share.js` reads its contents. */
+export const SHARE = /^[A-Z2-7]{8}\$\d{1,3}\$[\w-]{1,612}/u;
 
 /** The settings of all Steam codes. Apps that write others ignore them as well. */
 const STEAM = /** @type {const} */ ({ algorithm: "SHA1", digits: 5, period: 30 });
@@ -44,7 +50,7 @@ export function check(fields) {
   // Other types have other settings, so the type is checked first.
   const type = String(orNull(fields.type) ?? "totp").toLowerCase();
   if (type !== "totp" && type !== "hotp" && type !== "steam") throw new InputError("type", "type");
-  const names = { issuer: name("issuer", fields.issuer), account: name("account", fields.account) };
+  const names = namesOf(fields);
   if (type === "steam") return { type, ...names, secret: secret(fields.secret), ...STEAM, ...annotations(fields) };
   const common = {
     ...names,
@@ -58,16 +64,43 @@ export function check(fields) {
     : { type, ...common, counter: integer("counter", fields.counter, 0, Number.MAX_SAFE_INTEGER) };
 }
 
+/** Like `check`, but also accepts a share of a quorum. @param {Fields} fields @returns {Item} */
+export function checkItem(fields) {
+  if (fields.type !== "share") return check(fields);
+
+  const secret = String(fields.secret);
+  if (SHARE.exec(secret)?.[0] !== secret) throw new InputError("share", "secret");
+  return { type: "share", ...namesOf(fields), secret, ...annotations(fields) };
+}
+
 /**
- * Reads the note and the pin. Line breaks become those of a text area, so that saving a form does not change a note.
- * Exports write a pin as `true` or `1`, also as text.
+ * Reads the note, the pin and the tags. Line breaks become those of a text area, so that saving a form does not change
+ * a note. Exports write a pin as `true` or `1`, also as text.
  * @param {Fields} fields
  * @returns {Annotations}
  */
 export function annotations(fields) {
   const note = String(fields.note ?? "").replace(/\r\n?/gu, "\n");
   const pinned = /^(?:true|1)$/iu.test(String(fields.pinned));
-  return { ...(note.trim() !== "" && { note }), ...(pinned && { pinned }) };
+  const tags = tagsOf(fields.tags);
+  return { ...(note.trim() !== "" && { note }), ...(pinned && { pinned }), ...(tags.length > 0 && { tags }) };
+}
+
+/** Returns the form in which tags are compared, so that "Work" and "work" are the same tag. @param {string} tag */
+export const tagKey = (tag) => tag.toLowerCase();
+
+/**
+ * Returns each tag once, in its first spelling. A tag has no comma, because commas separate the tags in a form.
+ * @param {unknown} value a text, or nested arrays of texts; anything else in it is ignored
+ */
+function tagsOf(value) {
+  /** @type {Map<string, string>} */
+  const tags = new Map();
+  for (const text of [value].flat(3)) {
+    const tag = typeof text === "string" ? oneLine(text.replaceAll(",", " ")) : "";
+    if (tag !== "" && !tags.has(tagKey(tag))) tags.set(tagKey(tag), tag);
+  }
+  return [...tags.values()];
 }
 
 /** @param {unknown} value */
@@ -75,19 +108,25 @@ function orNull(value) {
   return value === undefined || value === null || value === "" ? null : value;
 }
 
-/**
- * Removes invisible characters and puts the name on one line.
- * @param {string} field
- * @param {unknown} value
- */
+/** @param {Fields} fields */
+function namesOf({ issuer, account }) {
+  return { issuer: name("issuer", issuer), account: name("account", account) };
+}
+
+/** @param {string} field @param {unknown} value */
 function name(field, value) {
-  const text = String(orNull(value) ?? "")
+  const text = oneLine(String(orNull(value) ?? ""));
+  if ([...text].length > MAX_NAME) throw new InputError(field, field);
+  return text;
+}
+
+/** Removes invisible characters, and puts a text on one line. @param {string} text */
+function oneLine(text) {
+  return text
     .replace(/\p{Cf}+/gu, "")
     .replace(/[\s\p{Cc}]+/gu, " ")
     .replace(/\p{Cs}/gu, "\ufffd")
     .trim();
-  if ([...text].length > MAX_NAME) throw new InputError(field, field);
-  return text;
 }
 
 /**
@@ -136,8 +175,8 @@ function integer(field, value, min, max) {
   return number;
 }
 
-/** Returns whether both entries have the same codes, names and annotations. @param {Otp} one @param {Otp} other */
+/** Returns whether both entries have the same codes, names and annotations. @param {Item} one @param {Item} other */
 export function same(one, other) {
-  const key = (/** @type {Otp} */ otp) => JSON.stringify(Object.entries(otp).sort(([a], [b]) => (a < b ? -1 : 1)));
+  const key = (/** @type {Item} */ item) => JSON.stringify(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1)));
   return key(one) === key(other);
 }

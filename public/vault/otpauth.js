@@ -4,7 +4,7 @@
  * Format". Reading tolerates common deviations; writing gives the same result as the portal's own pages.
  */
 import { InputError } from "./error.js";
-import { annotations, check } from "./otp.js";
+import { SHARE, annotations, check } from "./otp.js";
 
 export { check };
 
@@ -172,12 +172,29 @@ export function format(otp) {
 }
 
 /**
- * Writes a URI with the note and the pin, as Ente Auth does. It can be too long for a QR code.
- * @param {Otp} otp
+ * Writes an entry as one line of an export, with its note, pin and tags as Ente Auth writes them. The line can be too
+ * long for a QR code. A quorum's share has no URI, so its line is the share itself, followed by the same parameters.
+ * @param {import("./otp.js").Item} item
  */
-export function formatAnnotated(otp) {
-  if (!otp.note && !otp.pinned) return format(otp);
-  return `${format(otp)}&codeDisplay=${encode(JSON.stringify(annotations(otp)))}`;
+export function formatAnnotated(item) {
+  const { secret, issuer, account } = item;
+  const line = item.type === "share" ? `${secret}?issuer=${encode(issuer)}&account=${encode(account)}` : format(item);
+  const display = JSON.stringify(annotations(item));
+  return display === "{}" ? line : `${line}&codeDisplay=${encode(display)}`;
+}
+
+/** Reads a share as `formatAnnotated` writes it, or returns `null` for any other line. @param {string} line @returns {Fields | null} */
+export function fieldsOfShare(line) {
+  const [secret = "", query = ""] = clean(line).split("?");
+  if (!SHARE.test(secret)) return null;
+
+  const params = parameters(query);
+  return {
+    ...Object.fromEntries(params),
+    type: "share",
+    secret,
+    ...annotations(displayOf(params.get("codedisplay")) ?? {}),
+  };
 }
 
 /** Encodes everything except `@` and the unreserved characters of RFC 3986. @param {string} text */

@@ -3,12 +3,22 @@
 import * as base64url from "./base64url.js";
 import { InputError } from "./error.js";
 import * as gcm from "./gcm.js";
-import { check } from "./otp.js";
+import { checkItem } from "./otp.js";
 
 /**
  * @typedef {import("./identity.js").ListKey} ListKey
- * @typedef {import("./otp.js").Otp} Otp
- * @typedef {Otp & { v: 2, id: string, rev: number }} Entry `rev` starts at 1 and increases with each change
+ * @typedef {import("./otp.js").Item} Item
+ * @typedef {{ type: "replacement", secret: string }} Marker says that entries are still to be moved here from the vault
+ * with this secret (see `replacement.js`)
+ *
+ * @typedef {object} Header
+ * @property {2} v
+ * @property {string} id
+ * @property {number} rev starts at 1, and increases with each change
+ * @property {number} [trashedOn] the day on which the entry was moved to the trash, in days since 1970
+ * @property {Record<string, unknown>} [unknown] the members that a later version has written, which must not be lost
+ *
+ * @typedef {(Item | Marker) & Header} Entry
  */
 
 const ENCODER = new TextEncoder();
@@ -23,18 +33,28 @@ const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/u;
 const MAX_BLOB = 4096;
 const MAX_JSON = Math.floor(((MAX_BLOB - PREFIX.length) * 3) / 4) - MIN_BYTES;
 
-/** The longest values of the members that change while the note stays the same. */
+/**
+ * The longest values of the members that change while the note stays the same. No real entry needs all digits of `rev`,
+ * and the spare ones make room for the day on which it is trashed. That member has the short name `del`, so that it
+ * also fits beside the longest notes of version 0.6.0.
+ */
 const LONGEST = { id: "0".repeat(36), rev: Number.MAX_SAFE_INTEGER, counter: Number.MAX_SAFE_INTEGER, pinned: true };
 
-/** Returns whether an entry fits into a blob, also after it is pinned or its counter has grown. @param {Otp} otp */
-export function fits(otp) {
-  return ENCODER.encode(toJson({ v: 2, ...otp, ...LONGEST })).length <= MAX_JSON;
+/** The members that `checkItem` reads. */
+const ITEM_MEMBERS = "type issuer account secret algorithm digits period counter note pinned tags".split(" ");
+
+/**
+ * Returns whether an entry fits into a blob, also after it is pinned or trashed, or its counter has grown.
+ * @param {Item | Entry} item
+ */
+export function fits(item) {
+  return encode({ ...item, ...LONGEST, v: 2, trashedOn: undefined }).length <= MAX_JSON;
 }
 
 /** Throws InputError `long-note`. @param {ListKey} own @param {Entry} entry @returns {Promise<string>} the blob */
 export async function seal(own, entry) {
-  if (!fits(entry)) throw new InputError("long-note");
-  const plain = ENCODER.encode(toJson(entry));
+  const plain = encode(entry);
+  if (!fits(entry) || plain.length > MAX_JSON) throw new InputError("long-note");
   return PREFIX + base64url.encode(await gcm.seal(own.key, plain, aad(own)));
 }
 
@@ -58,11 +78,12 @@ function aad(own) {
   return ENCODER.encode(own.id);
 }
 
-/** @param {Entry} entry */
-function toJson(entry) {
-  const { id, rev, type, issuer, account, secret, algorithm, digits, note, pinned } = entry;
-  const factor = entry.type === "hotp" ? { counter: entry.counter } : { period: entry.period };
-  return JSON.stringify({ v: 2, id, rev, type, issuer, account, secret, algorithm, digits, ...factor, note, pinned });
+/** Returns an entry as JSON in UTF-8. @param {Header & import("./otp.js").Fields} entry */
+function encode(entry) {
+  const { id, rev, type, issuer, account, secret, algorithm, digits, note, pinned, tags, trashedOn, unknown } = entry;
+  const factor = type === "hotp" ? { counter: entry.counter } : { period: entry.period };
+  const item = { type, issuer, account, secret, algorithm, digits, ...factor, note, pinned, tags };
+  return ENCODER.encode(JSON.stringify({ v: 2, id, rev, ...item, del: trashedOn, ...unknown }));
 }
 
 /**
@@ -71,9 +92,17 @@ function toJson(entry) {
  */
 function read(json) {
   try {
-    const { v, id, rev, ...fields } = JSON.parse(json);
+    const { v, id, rev, del, ...fields } = JSON.parse(json);
     if (v !== 2 || !UUID.test(id) || !Number.isSafeInteger(rev) || rev < 1) throw new InputError("content");
-    return { v, id, rev, ...check(fields) };
+    if (fields.type === "replacement" && UUID.test(fields.secret))
+      return { v, id, rev, type: "replacement", secret: fields.secret };
+
+    /** @type {Entry} */
+    const entry = { v, id, rev, ...checkItem(fields) };
+    const unknown = Object.entries(fields).filter(([name]) => !ITEM_MEMBERS.includes(name));
+    if (unknown.length > 0) entry.unknown = Object.fromEntries(unknown);
+    if (Number.isSafeInteger(del)) entry.trashedOn = del;
+    return entry;
   } catch {
     throw new InputError("content");
   }

@@ -83,7 +83,7 @@ export class Server {
     return response;
   }
 
-  /** Sends no cookies, so that a vault cannot be linked to a session. @param {RequestInit} request */
+  /** Sends the session's cookie, because a portal may let only accounts create vaults. @param {RequestInit} request */
   async #send(request) {
     const sent = Date.now();
     // Browsers from before 2022 do not support this signal and use their own timeout.
@@ -131,5 +131,7 @@ async function toError(response) {
     return new ApiError("busy", { wait: Number(response.headers.get("retry-after")) || null });
   if (response.status >= 500) return new ApiError("down");
   const { type, detail } = await body(response).catch(() => ({}));
+  if (type === "urn:postern:too-many-entries") return new ApiError("full");
+  if (type === "urn:postern:account-required") return new ApiError("account-required");
   return new ApiError("refused", { type: text(type), detail: text(detail) });
 }

@@ -2,17 +2,19 @@
 /** An open vault with all its actions. This module is independent of the page. */
 import { Codes, step } from "./code.js";
 import { Contents } from "./contents.js";
+import { isTrashed } from "./entries.js";
 import { Conflict, ApiError, InputError } from "./error.js";
 import { identify } from "./identity.js";
 import { annotate, planMerge } from "./merge.js";
 import { fitsOld, nameOf, splitName } from "./old.js";
-import { check, same } from "./otp.js";
+import { check, checkItem, same } from "./otp.js";
 import { ActionQueue } from "./queue.js";
 
 /**
  * @typedef {import("./contents.js").Copies} Copies
  * @typedef {import("./entries.js").Entry} Entry
  * @typedef {import("./identity.js").Identity} Identity
+ * @typedef {import("./otp.js").Item} Item
  * @typedef {import("./otp.js").Otp} Otp
  * @typedef {import("./server.js").Server} Server
  */
@@ -59,9 +61,24 @@ export class Vault {
     return this.identity.uuid;
   }
 
-  /** Sorted by issuer, then by account; unreadable entries come last. */
+  /** The entries outside the trash, sorted by issuer and then by account. Unreadable entries come last. */
   get entries() {
-    return this.#contents.entries;
+    return this.#contents.entries.filter((entry) => !isTrashed(entry));
+  }
+
+  /** The entries in the trash, the most recently trashed first. */
+  get trashed() {
+    return this.#contents.entries.filter(isTrashed).sort((a, b) => (b.trashedOn ?? 0) - (a.trashedOn ?? 0));
+  }
+
+  /** Whether something other than this tab has removed all entries, as replacing the secret does. */
+  get wasEmptied() {
+    return this.#contents.wasEmptied;
+  }
+
+  /** Whether this vault's secret replaces another, whose entries may not all have been moved yet. */
+  get isReplacing() {
+    return this.#contents.marker !== undefined;
   }
 
   /** Whether nothing is stored under either of its ids. */
@@ -69,14 +86,19 @@ export class Vault {
     return this.#contents.isEmpty;
   }
 
-  /** Sorted by age, the newest first. */
+  /** The entries outside the trash, the newest first. */
   get newestFirst() {
-    return this.#contents.newestFirst;
+    return this.#contents.newestFirst.filter((entry) => !isTrashed(entry));
   }
 
   /** The seconds to add to the device's clock to get the server's time. */
   get offset() {
     return this.#server.offset;
+  }
+
+  /** The maximum error of `offset`, in seconds. */
+  get uncertainty() {
+    return this.#server.uncertainty;
   }
 
   /** Sets or clears the offline store, which is updated after each change. @param {Copies | null} copies */
@@ -89,56 +111,109 @@ export class Vault {
     return this.#queue.run(() => this.#contents.load());
   }
 
-  /**
-   * Adds entries. Duplicates (with the secret and type of an existing entry or an earlier one in `otps`) are counted,
-   * and only add their notes and pins. `old` selects `open2fa`'s format. Throws InputError `old` if an entry does not
-   * fit into that, and `long-note` or `old-format` if a note or a pin would be lost.
-   * @param {Otp[]} otps
-   * @param {{ old?: boolean }} [how]
-   * @returns {Promise<{ added: Entry[], doubles: number, updated: number }>} `updated`: entries that gained a note or a pin
-   */
-  add(otps, { old = false } = {}) {
-    return this.#queue.run(async () => {
-      if (old && !otps.every(fitsOld)) throw new InputError("old");
-      const { fresh, updates, losses } = planMerge(otps, this.entries);
-      if (losses[0]) throw new InputError(losses[0].kind);
+  /** Like `reload`, but cheap enough to be called whenever the user returns to the tab. */
+  refresh() {
+    return this.#queue.run(() => this.#contents.refresh());
+  }
 
-      const added = await this.#contents.add(old ? "old" : "own", fresh);
-      for (const [entry, otp] of updates) await this.#modify(entry, (latest) => annotate(latest, otp));
-      return { added, doubles: otps.length - fresh.length, updated: updates.size };
+  /**
+   * Runs `fn` on the stored lists, with no other action in between. `replacement.js` needs this.
+   * @template T
+   * @param {(contents: Contents) => Promise<T>} fn
+   */
+  withContents(fn) {
+    return this.#queue.run(() => fn(this.#contents));
+  }
+
+  /**
+   * Adds entries. A duplicate, which has the secret and type of an existing entry or of an earlier one in `items`, only
+   * adds its note, pin and tags, and restores an entry that is in the trash. `old` selects `open2fa`'s format.
+   *
+   * Throws InputError `old` if an entry does not fit into that format, `long-note`, `long-tags` or `old-format` if an
+   * annotation would be lost, and `emptied` (see `wasEmptied`).
+   * @param {Item[]} items
+   * @param {{ old?: boolean }} [how]
+   * @returns {Promise<{ added: Entry[], restored: number, updated: number }>} `updated`: how many entries outside the
+   * trash have gained a note, a pin or a tag
+   */
+  add(items, { old = false } = {}) {
+    return this.#queue.run(async () => {
+      if (old && !items.every(fitsOld)) throw new InputError("old");
+      await this.#checkNotEmptied();
+      return this.#merge(planMerge(items, this.#contents.entries), old ? "old" : "own");
     });
   }
 
   /**
    * Updates an entry (legacy: only its name). Throws Conflict on a concurrent edit, and InputError `old` or `long-note`.
    * @param {Entry} entry
-   * @param {Otp} otp
+   * @param {Item} item
    * @returns {Promise<Entry>}
    */
-  change(entry, otp) {
+  change(entry, item) {
     return this.#queue.run(async () => {
-      const checked = check(otp);
+      const checked = checkItem(item);
       return entry.format === "own" ? this.#change(entry, checked) : this.#rename(entry, checked);
     });
   }
 
+  /** Pins or unpins an entry in our own format. @param {Entry} entry @param {boolean} pinned */
+  async pin(entry, pinned) {
+    await this.#queue.run(() => this.#modify(entry, (latest) => checkItem({ ...latest, pinned })));
+  }
+
   /**
-   * Removes an entry. Throws Conflict on a concurrent edit.
+   * Moves an entry to the trash, and returns it as it is there. An entry in `open2fa`'s format has no place for the
+   * day, so it is converted. Throws Conflict if the entry is gone.
    * @param {Entry} entry
-   * @returns {Promise<void>}
+   * @param {number} day today, in days since 1970
+   * @returns {Promise<Entry>}
    */
-  remove(entry) {
-    const { format, blob, name } = entry;
+  trash(entry, day) {
     return this.#queue.run(async () => {
-      const count = await this.#contents.remove(format, [{ enc_secret: blob, name }]);
-      // If the response was lost, the entry may be there in a new revision of another device.
-      if (count === 0 || this.#contents.current(entry)) throw await this.#conflict(entry);
+      if (entry.format === "own") {
+        await this.#modify(
+          entry,
+          (latest) => latest,
+          () => day,
+        );
+        return this.#current(entry);
+      }
+
+      await this.#checkNotEmptied();
+      const { otp } = this.#current(entry);
+      if (!otp) throw new InputError("type");
+      const converted = splitName(otp);
+      // An earlier attempt may have got this far.
+      const isConverted = (/** @type {Entry} */ { item }) => item !== null && same(item, converted);
+      if (!this.trashed.some(isConverted)) await this.#contents.add("own", [{ ...converted, trashedOn: day }]);
+      await this.#contents.remove([entry]);
+      return this.trashed.find(isConverted) ?? entry;
     });
   }
 
-  /** Adds a removed entry again, as it was. @param {Entry} entry @returns {Promise<void>} */
-  restore({ format, blob, name }) {
-    return this.#queue.run(() => this.#contents.send(format, [{ enc_secret: blob, name }]));
+  /** Takes an entry out of the trash. Throws Conflict if it is gone. @param {Entry} entry */
+  async restore(entry) {
+    await this.#queue.run(() =>
+      this.#modify(
+        entry,
+        (latest) => latest,
+        () => undefined,
+      ),
+    );
+  }
+
+  /**
+   * Deletes entries permanently. Those that another device has changed or restored meanwhile stay, and then this throws
+   * Conflict.
+   * @param {readonly Entry[]} entries
+   * @returns {Promise<void>}
+   */
+  remove(entries) {
+    return this.#queue.run(async () => {
+      if ((await this.#contents.remove(entries)) < entries.length) await this.#contents.load();
+      if (entries.some((entry) => this.#contents.current(entry))) throw new Conflict(false);
+    });
   }
 
   /**
@@ -149,8 +224,10 @@ export class Vault {
    */
   press(entry) {
     return this.#queue.run(async () => {
-      const otp = await this.#modify(entry, (latest) => check({ ...latest, counter: counterOf(latest) + 1 }));
-      const counter = counterOf(otp);
+      const otp = hotpOf(
+        await this.#modify(entry, (latest) => check({ ...latest, counter: hotpOf(latest).counter + 1 })),
+      );
+      const { counter } = otp;
       return { code: await this.#codes.at(otp, counter), counter };
     });
   }
@@ -162,14 +239,12 @@ export class Vault {
    */
   convert(entries) {
     return this.#queue.run(async () => {
+      await this.#checkNotEmptied();
       const old = entries.filter((entry) => entry.format === "old" && entry.otp);
       const otps = old.flatMap(({ otp }) => (otp ? splitName(otp) : []));
-      const own = this.entries.filter((entry) => entry.format === "own");
-      const added = await this.#contents.add("own", planMerge(otps, own).fresh);
-      await this.#contents.remove(
-        "old",
-        old.map(({ blob, name }) => ({ enc_secret: blob, name })),
-      );
+      const own = this.#contents.entries.filter((entry) => entry.format === "own");
+      const { added } = await this.#merge(planMerge(otps, own), "own");
+      await this.#contents.remove(old);
       return added;
     });
   }
@@ -188,34 +263,60 @@ export class Vault {
   }
 
   /**
-   * Applies `change` to the latest revision of an entry by compare-and-set, and returns the fields that it replaced.
-   * @param {Entry} entry
-   * @param {(latest: Otp) => Otp} change
+   * Throws InputError `emptied` if the vault has lost all its entries. Its secret may have been replaced because it had
+   * leaked, and then nothing new must be stored under it.
    */
-  async #modify(entry, change) {
+  async #checkNotEmptied() {
+    if (!this.#contents.isEmpty) await this.#contents.refresh();
+    if (this.wasEmptied) throw new InputError("emptied");
+  }
+
+  /** @param {import("./merge.js").Plan} plan @param {"own" | "old"} format that of new entries */
+  async #merge({ fresh, updates, losses }, format) {
+    if (losses[0]) throw new InputError(losses[0].kind);
+
+    const added = await this.#contents.add(format, fresh);
+    for (const [entry, item] of updates)
+      await this.#modify(
+        entry,
+        (latest) => annotate(latest, item),
+        () => undefined,
+      );
+
+    const restored = [...updates.keys()].filter(isTrashed).length;
+    return { added, restored, updated: updates.size - restored };
+  }
+
+  /**
+   * Applies `change` to the latest revision of an entry by compare-and-set, and returns the item that it replaced.
+   * @param {Entry} entry
+   * @param {(latest: Item) => Item} change
+   * @param {(latest: Entry) => number | undefined} [trashedOn] returns `undefined` for an entry outside the trash
+   */
+  async #modify(entry, change, trashedOn = (latest) => latest.trashedOn) {
     for (let tries = 0; tries < MAX_TRIES; tries += 1) {
       const now = this.#current(entry);
-      if (!now.otp) throw new InputError("type");
-      if (await this.#contents.replace(now, change(now.otp))) return now.otp;
+      if (!now.item) throw new InputError("type");
+      if (await this.#contents.replace(now, change(now.item), trashedOn(now))) return now.item;
       await this.#contents.loadOne("own");
     }
     throw new Conflict(false);
   }
 
-  /** @param {Entry} entry @param {Otp} otp */
-  async #change(entry, otp) {
-    if (await this.#contents.replace(entry, otp)) return this.#current(entry);
+  /** @param {Entry} entry @param {Item} item */
+  async #change(entry, item) {
+    if (await this.#contents.replace(entry, item, entry.trashedOn)) return this.#current(entry);
     const conflict = await this.#conflict(entry);
     const now = this.#contents.current(entry);
     // The change was made by this device, and its response was lost.
-    if (now?.otp && now.rev === entry.rev + 1 && same(now.otp, otp)) return now;
+    if (now?.item && now.rev === entry.rev + 1 && same(now.item, item)) return now;
     throw conflict;
   }
 
-  /** @param {Entry} entry @param {Otp} otp */
-  async #rename(entry, otp) {
-    if (!fitsOld(otp) || otp.secret !== entry.otp?.secret) throw new InputError("old");
-    if (!(await this.#contents.rename(entry, nameOf(otp)))) throw await this.#conflict(entry);
+  /** @param {Entry} entry @param {Item} item */
+  async #rename(entry, item) {
+    if (!fitsOld(item) || item.secret !== entry.item?.secret) throw new InputError("old");
+    if (!(await this.#contents.rename(entry, nameOf(item)))) throw await this.#conflict(entry);
     return this.#current(entry);
   }
 
@@ -233,8 +334,8 @@ export class Vault {
   }
 }
 
-/** Throws InputError `type` unless it is an HOTP entry. @param {Otp} otp */
-function counterOf(otp) {
-  if (otp.type !== "hotp") throw new InputError("type");
-  return otp.counter;
+/** Throws InputError `type` unless it is an HOTP entry. @param {Item} item */
+function hotpOf(item) {
+  if (item.type !== "hotp") throw new InputError("type");
+  return item;
 }

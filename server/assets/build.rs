@@ -12,8 +12,9 @@ use flate2::write::GzEncoder;
 /// Entries of `public/` that browsers never request.
 const EXCLUDED_ENTRIES: [&str; 3] = ["icons", "package.json", "tests"];
 
-/// The frames around a page. Each has its own stylesheet. The API reference loads its own after that of the site.
-const FRAMES: [&str; 5] = ["card", "site", "employee", "console", "reference"];
+/// The frames around a page. Each has its own stylesheet. The API reference and an open vault load their own after
+/// that of their frame.
+const FRAMES: [&str; 6] = ["card", "site", "employee", "console", "reference", "vault"];
 
 fn main() {
     let root =

@@ -51,7 +51,7 @@ pub struct RouterConfig<'a> {
 
 /// Returns the pages and forms of all features that are not turned off.
 fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
-    let RouterConfig { config, services, factors, process, vaults, .. } = dependencies;
+    let RouterConfig { config, services, factors, process, .. } = dependencies;
     let features = config.settings.features;
     let store = if config.redis_url.is_some() { StoreKind::Redis } else { StoreKind::Embedded };
     let account = AccountPages {
@@ -66,7 +66,7 @@ fn pages(dependencies: &RouterConfig<'_>, site: &Site) -> Router {
         .merge(postern_self_service::pages(account, factors))
         .merge(organisation::pages(services, process))
         .merge(unless_off(features.mfa_api, postern_mfa_api::pages(mfa_api(config, services))))
-        .merge(unless_off(features.vault, postern_vault::pages(vaults.clone())))
+        .merge(unless_off(features.vault, postern_vault::pages()))
         .merge(unless_off(features.quorum, postern_quorum::pages(quorum(config, services))))
         .merge(postern_walkthrough::pages(&services.identity, walkthrough_is_home(config), store));
     let steps = postern_walkthrough::steps(&services.identity, config.totp_skew);

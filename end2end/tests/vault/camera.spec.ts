@@ -35,14 +35,15 @@ test(
     const { vault, page } = visitor;
     await vault.open();
 
-    await vault.clickButton("Scan a QR code");
+    await vault.clickButton("I already have a vault");
+    await vault.clickButton("Scan the secret’s QR code");
     await vault.expectStatus("That’s not a vault secret.");
     await expect(vault.idField).toHaveValue(LINK);
 
     await vault.create();
     const form = await vault.openAddDialog();
     await vault.clickButton("Scan a QR code", form);
-    await vault.expectStatus("Read.");
+    await vault.expectStatus("We’ve read the QR code.");
     await expect(form.getByLabel("Setup key")).toHaveValue("JBSWY3DPEHPK3PXP");
     await expect(form.getByLabel("Service")).toHaveValue("GitHub");
     await expect(page.locator("video")).toBeHidden();

@@ -14,8 +14,8 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   page.on("request", (request) => sent.push(`${request.url()} ${request.postData() ?? ""}`));
   await vault.open();
   await vault.create();
-  await vault.linkPasskey();
-  await vault.expectStatus("You need an account with a passkey.");
+  await vault.goTo("settings");
+  await expect(page.getByText("Sign in to choose which passkeys unlock your vault.")).toBeVisible();
   await visitor.signInByEmail();
   await visitor.enrolTotp();
   await visitor.addKey();
@@ -23,15 +23,15 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await vault.expectOpen();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.linkPasskey();
-  await vault.expectStatus("This passkey now opens your vault.");
-  await vault.choose("Lock vault");
-  await vault.clickButton("Use passkey");
+  await vault.expectStatus("This passkey now unlocks your vault.");
+  await vault.lock();
+  await vault.clickButton("Unlock with your passkey");
   await expect(vault.row("GitHub")).toBeVisible();
   // Includes the quotes, because random values may contain the same letters.
   expect(sent.map(decodeURIComponent).join("\n")).not.toMatch(/"(prf|results)"/);
   expect(sent.filter((request) => request.includes("wrapped_vault_id"))).toHaveLength(1);
 
-  await vault.choose("Lock vault");
+  await vault.lock();
   await visitor.at("/account/delete").open();
   await expect(page.getByText("opens a vault.")).toBeVisible();
   await account.open();
@@ -39,8 +39,7 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await expect(page.getByText("opens a vault.")).toBeVisible();
   await removeFactor.confirm();
   await vault.open();
-  await vault.clickButton("Use passkey");
-  await vault.expectStatus("None of your passkeys opens a vault.");
+  await expect(page.getByRole("heading", { name: "Unlock your vault" })).toBeVisible();
 });
 
 test("owner is offered her vault first, and is asked before its link is replaced", async ({ visitor, portal }) => {
@@ -50,27 +49,21 @@ test("owner is offered her vault first, and is asked before its link is replaced
   await visitor.enrolTotp();
   await visitor.addKey();
   await vault.open();
-  await vault.create();
+  await vault.create("accept");
   await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.linkPasskey();
-  await vault.expectStatus("This passkey now opens your vault.");
-  await vault.choose("Lock vault");
+  await vault.expectStatus("Added");
+  await vault.lock();
+  await page.evaluate(() => localStorage.clear());
   await vault.open();
-  await expect(page.locator(".tasks button").first()).toHaveText("Use passkey");
+  await expect(page.getByRole("main").getByRole("button").first()).toHaveText("Unlock with your passkey");
 
-  await vault.create();
-  await vault.linkPasskey();
-  await vault.closeDialog();
-  await vault.linkPasskey();
-  await vault.clickButton("Open the other vault");
-  await expect(vault.row("GitHub")).toBeVisible();
-
-  await vault.choose("Lock vault");
-  await vault.create();
+  await vault.create("decline");
   await vault.add({ key: OTHER, issuer: "Later" });
+  await vault.expectStatus("Added");
   portal.clock.advance(11 * 60);
   await vault.linkPasskey();
-  await vault.clickButton("Replace the link");
+  await expect(vault.dialog).toContainText("This passkey unlocks another vault");
+  await vault.clickButton("Use for this vault", vault.dialog);
   await vault.expectStatus("Confirm with your passkey first.");
   const newTab = page.context().waitForEvent("page");
   await page.getByRole("link", { name: "Confirm in a new tab" }).click();
@@ -82,24 +75,62 @@ test("owner is offered her vault first, and is asked before its link is replaced
   await visitor.stepUp.touch();
   await vault.open();
   await vault.linkPasskey();
-  await vault.clickButton("Replace the link");
-  await vault.expectStatus("This passkey now opens your vault.");
-  await vault.choose("Lock vault");
-  await vault.clickButton("Use passkey");
+  await vault.clickButton("Use for this vault", vault.dialog);
+  await vault.expectStatus("This passkey now unlocks your vault.");
+  await vault.lock();
+  await vault.clickButton("Unlock with your passkey");
   await expect(vault.rows).toHaveText([/Later/]);
 });
 
 test("refusal that no step-up can cure offers none", async ({ visitor }) => {
   const { vault, page } = visitor;
+  await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   await visitor.signInByEmail();
+  await visitor.addKey();
   await vault.open();
-  await vault.create();
+  await vault.create("decline");
   const refusal = { status: 403, json: { type: "urn:postern:approved-key-needed" } };
-  await page.route("**/vault-ids", async (route) => route.fulfill({ response: await route.fetch(), ...refusal }));
+  await page.route("**/vault-ids", async (route) =>
+    route.request().method() === "GET"
+      ? route.continue()
+      : route.fulfill({ response: await route.fetch(), ...refusal }),
+  );
 
   await vault.linkPasskey();
 
-  await vault.expectStatus("You need an account with a passkey.");
+  await vault.expectStatus("Your account doesn’t allow this change");
+  await expect(vault.message.getByRole("link")).toHaveCount(0);
+});
+
+test("passkey works with a provider that refuses evalByCredential, and says if its answer differs", async ({
+  visitor,
+}) => {
+  const { vault, page } = visitor;
+  await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
+  await visitor.signInByEmail();
+  await visitor.addKey();
+  await page.addInitScript(() => {
+    const get = navigator.credentials.get.bind(navigator.credentials);
+    navigator.credentials.get = async (options) => {
+      const prf = options?.publicKey?.extensions?.prf;
+      if (prf?.evalByCredential) throw new DOMException("Not supported.", "NotAllowedError");
+      if (prf && location.hash === "#other-browser") prf.eval = { first: new Uint8Array(8) };
+      return get(options);
+    };
+  });
+  await vault.open();
+  await vault.create("accept");
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await vault.expectStatus("Added");
+  await vault.lock();
+
+  await vault.clickButton("Unlock with your passkey");
+  await expect(vault.row("GitHub")).toBeVisible();
+
+  await vault.lock();
+  await page.evaluate(() => (location.hash = "other-browser"));
+  await vault.clickButton("Unlock with your passkey");
+  await vault.expectStatus("gave another answer in this browser", "Use your vault secret here.");
 });
 
 test("offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
@@ -109,11 +140,11 @@ test("offline copy shows codes without a network and is deleted at sign-out", as
   await vault.open();
   await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
   await vault.useOffline(true);
   await vault.expectStatus("You can now open this vault offline.");
   await vault.add({ key: OTHER, issuer: "Later" });
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
   expect(await storage(page)).toEqual({ workers: 1, caches: 1, databases: 1 });
 
   monitor.allowLostResponses();
@@ -124,8 +155,7 @@ test("offline copy shows codes without a network and is deleted at sign-out", as
   const github = new TotpApp(KEY);
   await vault.expectCode("GitHub", github);
   await expect(page.getByRole("button", { name: "Sign out" })).toHaveCount(0);
-  await vault.edit("Later");
-  await vault.clickButton("Delete", vault.dialog);
+  await vault.choose("Later", "Move to trash");
   await vault.expectStatus("Nothing was changed.");
   await context.setOffline(false);
   await vault.reload();
@@ -157,27 +187,27 @@ test(
     await visitor.enrolTotp();
     await visitor.addKey();
     await vault.open();
-    const id = await vault.create();
+    const id = await vault.create("decline");
     await vault.add({ key: KEY, issuer: "GitHub" });
 
     await vault.useOffline(true);
     await vault.expectStatus("You can now open this vault offline.");
 
     await vault.linkPasskey();
-    await vault.expectStatus("This passkey now opens your vault.");
+    await vault.expectStatus("This passkey now unlocks your vault.");
 
-    await vault.choose("Lock vault");
+    await vault.lock();
     // Simulates session expiry.
     await page.context().clearCookies();
     await vault.reload();
-    await vault.clickButton("Use passkey");
+    await vault.clickButton("Unlock with your passkey");
     await vault.expectOpen();
 
-    await vault.choose("Lock vault");
+    await vault.lock();
     monitor.allowLostResponses();
     await page.context().setOffline(true);
     await page.reload();
-    await vault.clickButton("Use passkey");
+    await vault.clickButton("Unlock with your passkey");
     await vault.expectStatus("We can’t reach the server.");
     await expect(vault.row("GitHub")).toBeVisible();
 
@@ -191,7 +221,7 @@ test(
     await vault.expectStatus("The copy on this device was deleted.");
 
     await other.add({ key: OTHER, issuer: "Later" });
-    await other.expectStatus("Added.");
+    await other.expectStatus("Added");
     expect(await storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
   },
 );

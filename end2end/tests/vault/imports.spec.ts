@@ -13,7 +13,7 @@ test("encrypted Aegis export imports with its password and skips unsupported ent
   const { vault, page } = visitor;
   await vault.open();
   await vault.create();
-  await vault.choose("Import and export");
+  await vault.setting("Import");
   const entry = (type: string, issuer: string) => ({
     type,
     name: "ada",
@@ -32,21 +32,21 @@ test("encrypted Aegis export imports with its password and skips unsupported ent
   await expect(password).toBeFocused();
 
   await password.fill("wrong horse");
-  await vault.clickButton("Import");
+  await vault.submitImport();
   await vault.expectStatus("The password is wrong.");
   await expect(password).toBeFocused();
 
   await password.fill("correct horse");
   await password.press("Enter");
-  await vault.expectStatus("Some entries can’t be imported.");
-  await expect(vault.dialog.getByRole("heading", { name: "Aegis" })).toBeVisible();
+  await expect(vault.dialog).toContainText("Exported from Aegis");
   await expect(vault.dialog.getByText("Only the otpauth links are imported")).toBeHidden();
   await expect(vault.dialog.getByRole("listitem")).toHaveText([
-    "Yandex: ada This type of code is not supported. A vault can have TOTP, HOTP and Steam codes.",
+    "2 entries are ready to import.",
+    "Yandex: ada can’t be imported. This type of code is not supported. A vault can have TOTP, HOTP and Steam codes.",
   ]);
 
-  await vault.clickButton("Import");
-  await vault.expectStatus("Added.", "New entries: 2.");
+  await vault.submitImport();
+  await vault.expectStatus("Imported 2 entries.");
   await expect(vault.rows).toHaveCount(2);
   const steam = check({ type: "steam", secret: KEY });
   await expect(async () =>
@@ -67,8 +67,8 @@ test("unknown text gives its links, after a notice that nothing else is imported
   await vault.importLinks(`title,username,otp\nShop,ada,otpauth://totp/?secret=${KEY}\nBank,ada,${KEY}`);
   await expect(vault.dialog.getByText("Only the otpauth links are imported")).toBeVisible();
 
-  await vault.clickButton("Import");
-  await vault.expectStatus("New entries: 1.");
+  await vault.submitImport();
+  await vault.expectStatus("Imported 1 entry.");
   await expect(vault.row("Shop")).toContainText("ada");
 });
 
@@ -82,12 +82,12 @@ test(
     await vault.create();
 
     await vault.importLinks(`${link}\notpauth://totp/Old:ada?secret=${KEY}&codeDisplay=%7B%22trashed%22%3Atrue%7D`);
-    await expect(vault.dialog.getByRole("listitem")).toHaveText(
-      /^Old: ada This entry was deleted or archived in the app/,
+    await expect(vault.dialog.getByRole("listitem").last()).toHaveText(
+      /^Old: ada can’t be imported. This entry was deleted or archived in the app/,
     );
 
-    await vault.clickButton("Import");
-    await vault.expectStatus("New entries: 1.");
+    await vault.submitImport();
+    await vault.expectStatus("Imported 1 entry.");
     expect(await vault.code("Slow")).toMatch(/^\d{10}$/);
 
     await vault.edit("Slow");
@@ -121,11 +121,10 @@ test("Google Authenticator export imports once all its QR codes are read", { tag
     },
     picture("2.png", part(1)).buffer.toString("base64"),
   );
-  await vault.expectStatus("Read.");
-  await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
+  await expect(vault.dialog.getByText("3 entries are ready to import.")).toBeVisible();
 
-  await vault.clickButton("Import");
-  await vault.expectStatus("New entries: 3.");
+  await vault.submitImport();
+  await vault.expectStatus("Imported 3 entries.");
 });
 
 test("encrypted export decrypts with age and can be imported again", { tag: "@slow" }, async ({ visitor }) => {
@@ -137,15 +136,16 @@ test("encrypted export decrypts with age and can be imported again", { tag: "@sl
   await vault.open();
   await vault.create();
   await vault.importLinks(links.join("\n"));
-  await vault.expectStatus("New entries: 2.");
+  await vault.expectStatus("Imported 2 entries.");
   const exported = await vault.exportLinks();
-  const password = page.getByLabel("New password for the file");
+  await page.getByRole("radio", { name: "Encrypted file" }).check();
+  const password = page.getByLabel("Choose a password for the file");
   await password.fill("correct horse");
-  await vault.clickButton("Download encrypted file");
+  await vault.clickButton("Download file");
   await vault.expectStatus("The password is too short.");
   await expect(password).toBeFocused();
   await password.fill("correct horse battery staple");
-  await vault.clickButton("Download encrypted file");
+  await vault.clickButton("Download file");
   const [download] = await Promise.all([page.waitForEvent("download"), vault.unlockAgain()]);
   await vault.expectStatus("The encrypted file was downloaded.");
   expect(download.suggestedFilename()).toBe("vault.txt.age");
@@ -156,16 +156,14 @@ test("encrypted export decrypts with age and can be imported again", { tag: "@sl
     input: "correct horse battery staple\n",
   });
   expect(readFileSync(decrypted, "utf8")).toBe(exported.map((link) => `${link}\n`).join(""));
-  await vault.closeDialog();
-
-  await vault.choose("Lock vault");
+  await vault.lock();
   await vault.create();
-  await vault.choose("Import and export");
+  await vault.setting("Import");
   await page.getByLabel("Export of another app").setInputFiles(path);
   await vault.expectStatus("This age export is encrypted.");
   await page.getByLabel("Password of the file").fill("correct horse battery staple");
-  await vault.clickButton("Import");
-  await vault.expectStatus("New entries: 2.");
+  await vault.submitImport();
+  await vault.expectStatus("Imported 2 entries.");
   expect(await vault.exportLinks()).toEqual(exported);
 });
 
@@ -173,13 +171,13 @@ async function createVault({ vault }: Visitor) {
   await vault.open();
   await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
 }
 
 async function startEncryptedExport({ vault, page }: Visitor) {
-  await vault.choose("Import and export");
-  await page.getByLabel("New password for the file").fill("correct horse battery staple");
-  await vault.clickButton("Download encrypted file");
+  await vault.setting("Export");
+  await page.getByLabel("Choose a password for the file").fill("correct horse battery staple");
+  await vault.clickButton("Download file");
   await vault.unlockAgain();
 }
 
@@ -213,14 +211,14 @@ test("closing the dialog stops the worker of an encrypted export", { tag: "@slow
 
   await expect.poll(() => page.workers().length).toBe(0);
   await vault.add({ key: "MZXW6YTBOJTG633C", issuer: "Later" });
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
 });
 
 test("each kind of unreadable file gets its own error", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.create();
-  await vault.choose("Import and export");
+  await vault.setting("Import");
   const cases = {
     "This browser can’t read HEIC pictures.": [textFile("IMG_0001.HEIC", "\0\0\0\x18ftypheic\0\0\0\0")],
     "This file is a PDF.": [textFile("codes.pdf", "%PDF-1.7\n")],
@@ -240,9 +238,11 @@ test("each kind of unreadable file gets its own error", { tag: "@slow" }, async 
   }
 
   await page.getByLabel("otpauth links").fill(part(0).slice(0, -20));
-  await vault.clickButton("Import");
+  await vault.submitImport();
   await vault.expectStatus("The reasons are below.");
-  await expect(vault.dialog.getByRole("listitem")).toHaveText(/^Number 1 This link can’t be read/);
+  await expect(vault.dialog.getByRole("listitem")).toHaveText(
+    /^Entry number 1 can’t be imported. This link can’t be read/,
+  );
 });
 
 function textFile(name: string, text: string) {

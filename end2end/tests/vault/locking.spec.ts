@@ -26,14 +26,14 @@ test.describe("with features.vault = accounts", () => {
     page.on("request", (request) => requests.push(request.url()));
 
     await vault.open();
-    for (const name of ["Use passkey", /^Copy code/]) {
+    for (const name of ["Unlock with your passkey", /^Copy code/]) {
       await expect(page.getByRole("button", { name })).toBeInViewport({ ratio: 1 });
       await vault.clickButton(name);
     }
 
-    await vault.expectStatus("Copied.", "GitHub");
+    await vault.expectCopied("Forgejo");
     expect(await prompts()).toBe(promptsBefore + 1);
-    await expect(page.getByRole("link", { name: "Sign in" })).toHaveAttribute("href", /return=/);
+    await expect(page.locator(".nav-person a")).toHaveAttribute("href", /return=/);
     expect(requests.filter((url) => url.endsWith("/vault-ids"))).toHaveLength(1);
   });
 });
@@ -41,34 +41,36 @@ test.describe("with features.vault = accounts", () => {
 test("browser that knows no passkey signs in, comes back and remembers it", SLOW, async ({ visitor }) => {
   const { vault, page } = visitor;
   await createLinkedVault(visitor);
-  await vault.choose("Lock vault");
-  await vault.clickButton("Forget passkey in this browser");
+  await vault.lock();
   await page.context().clearCookies();
+  await vault.reload();
+  await vault.clickButton("Remove it from this browser");
+  await vault.clickButton("I already have a vault");
   // A virtual authenticator would answer the sign-in page's autofill request unasked.
   await page.addInitScript(() => (PublicKeyCredential.isConditionalMediationAvailable = async () => false));
 
-  await vault.press("Use passkey");
+  await vault.followLink("Sign in and use a passkey");
   await vault.press("Sign in with a passkey");
-  await vault.clickButton("Use passkey");
+  await vault.clickButton("Unlock with your passkey");
 
-  await expect(vault.row("GitHub")).toBeVisible();
-  await vault.choose("Lock vault");
-  await expect(page.getByText("Removing it from your account on another device doesn’t stop that.")).toBeVisible();
+  await expect(vault.row("Forgejo")).toBeVisible();
+  await vault.lock();
+  expect((await inspect(page)).stored.local).toContain("passkeys");
 });
 
 test("remembered passkey outlasts the session, but not the visit of another account", SLOW, async ({ visitor }) => {
   const { vault, page } = visitor;
   await createLinkedVault(visitor);
-  await vault.choose("Lock vault");
+  await vault.lock();
   await page.context().clearCookies();
   await (await visitor.newTab()).overview.open();
-  await vault.clickButton("Use passkey");
-  await vault.choose("Lock vault");
+  await vault.clickButton("Unlock with your passkey");
+  await vault.lock();
 
   await visitor.signInByEmail("bob@example.org");
   await vault.open();
 
-  await expect.poll(async () => (await inspect(page)).stored.local).toEqual([]);
+  await expect.poll(async () => (await inspect(page)).stored.local).not.toContain("passkeys");
 });
 
 test(
@@ -78,10 +80,10 @@ test(
     const { vault, page } = visitor;
     await page.clock.install();
     const { secret } = await createLinkedVault(visitor);
+    const code = await vault.code("Forgejo");
     await vault.useOffline(true);
     await vault.expectStatus("You can now open this vault offline.");
-    const code = await vault.code("GitHub");
-    const secrets = [secret, KEY, "GitHub", `${code.slice(0, 3)}&nbsp;${code.slice(3)}`];
+    const secrets = [secret, KEY, "Forgejo", `${code.slice(0, 3)}&nbsp;${code.slice(3)}`];
     await vault.exportLinks();
     expect((await inspect(page)).text).toContain(KEY);
     expect((await inspect(page)).text).not.toContain(secret);
@@ -91,13 +93,13 @@ test(
     await vault.expectLocked();
     await expect
       .poll(async () => (await inspect(page)).stored)
-      .toEqual({ local: ["passkeys", "token"], session: ["drafts"], databases: 1, caches: 1 });
+      .toEqual({ local: ["passkeys", "token", "used"], session: [], databases: 1, caches: 1 });
     const locked = await inspect(page);
     expect(secrets.filter((text) => locked.text.includes(text))).toEqual([]);
 
-    await vault.clickButton("Use passkey");
-    await vault.clickButton("Show QR codes");
-    await vault.clickButton("Use passkey");
+    await vault.clickButton("Unlock with your passkey");
+    await vault.beginExport("codes");
+    await vault.clickButton("Unlock with your passkey");
     await expect(page.locator("svg.qr path")).toHaveCount(1);
     const { account } = await visitor.newTab();
     await account.open();
@@ -130,7 +132,7 @@ test("first tap after sleep locks the vault and copies nothing", SLOW, async ({ 
   const { vault, page } = visitor;
   await page.clock.install();
   await createVault(visitor);
-  await vault.code("GitHub");
+  await vault.code("Forgejo");
   await page.clock.pauseAt(Date.now() + 300_000);
   await page.evaluate(() => void (navigator.clipboard.writeText = async () => void (document.title = "copied")));
 
@@ -170,10 +172,10 @@ test("page enters the back/forward cache empty, and opens again from it", SLOW, 
     page.evaluate((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })), type);
 
   await send("pagehide");
-  expect((await inspect(page)).text).not.toContain("GitHub");
+  expect((await inspect(page)).text).not.toContain("Forgejo");
 
   await send("pageshow");
-  await expect(vault.row("GitHub")).toBeVisible();
+  await expect(vault.row("Forgejo")).toBeVisible();
 });
 
 test("idle tab locks alone, and the menu locks every tab", SLOW, async ({ visitor }) => {
@@ -192,7 +194,7 @@ test("idle tab locks alone, and the menu locks every tab", SLOW, async ({ visito
   await other.expectOpen();
 
   await vault.openWith(secret);
-  await vault.choose("Lock vault");
+  await vault.lock();
   await other.expectLocked();
 });
 
@@ -202,11 +204,11 @@ test(
   async ({ visitor: { vault, page } }) => {
     await page.clock.install();
     await vault.open();
-    await vault.clickButton("Create a vault");
-    const secret = await vault.newId.innerText();
+    const secret = await vault.beginCreating();
     await page.clock.fastForward(HOUR_MS);
     await expect(vault.newId).toHaveText(secret);
     await vault.clickButton("I’ve saved it");
+    await vault.expectOpen();
     await (await vault.openAddDialog()).getByLabel("Setup key").fill(KEY);
 
     await page.clock.fastForward("15:00");
@@ -219,8 +221,9 @@ test(
     await page.evaluate(() => fetch("/api/v1/session", { method: "DELETE" }));
     await vault.reload();
     await vault.create();
-    await vault.choose("Lock vault");
+    await vault.lock();
     await vault.openWith(secret);
+    await vault.clickButton("Use the empty vault anyway");
     await expect(vault.dialog.getByLabel("Setup key")).toHaveValue(KEY);
   },
 );
@@ -236,7 +239,7 @@ test("edit and import continue after a lock, and a saved note needs an unlock", 
     await vault.openWith(secret);
   };
 
-  await vault.edit("GitHub");
+  await vault.edit("Forgejo");
   await vault.dialog.getByLabel("Service").fill("Codeberg");
   await vault.dialog.getByLabel("Note").fill("rescue-1234");
   await interrupt("rescue-1234");
@@ -250,15 +253,15 @@ test("edit and import continue after a lock, and a saved note needs an unlock", 
   await vault.closeDialog();
 
   const link = `otpauth://totp/Shop:ada?secret=${OTHER}`;
-  await vault.choose("Import and export");
+  await vault.setting("Import");
   await page.locator("#file").setInputFiles({ name: "all.txt", mimeType: "text/plain", buffer: Buffer.from(link) });
-  await vault.expectStatus("Read.");
+  await expect(vault.dialog).toContainText("1 entry is ready to import.");
   await interrupt("all.txt");
   await vault.expectStatus("Choose the file again.");
 
   await vault.dialog.getByLabel("otpauth links").fill(link);
   await interrupt(OTHER);
-  await vault.clickButton("Import");
+  await vault.submitImport();
   await expect(vault.row("Shop")).toBeVisible();
 });
 
@@ -270,9 +273,7 @@ test(
     await createVault(visitor);
     await vault.exportLinks();
     await vault.closeDialog();
-    await vault.choose("Import and export");
-
-    await vault.clickButton("Show all keys");
+    await vault.beginExport("text");
     await vault.unlockAgain(newUuid());
     await vault.expectStatus("That’s not the secret of this vault.");
     await page.keyboard.press("Escape");
@@ -285,11 +286,11 @@ test(
 test("vault secret is a password field that can be shown, and is emptied on opening", SLOW, async ({ visitor }) => {
   const { vault, page } = visitor;
   const secret = await createVault(visitor);
-  await vault.choose("Lock vault");
+  await vault.lock();
   await expect(vault.idField).toHaveAttribute("type", "password");
   await expect(vault.idField).toHaveAttribute("autocomplete", "current-password");
 
-  await page.getByRole("checkbox", { name: "Show secret" }).check();
+  await vault.clickButton("Show the secret as you type");
   await expect(vault.idField).toHaveAttribute("type", "text");
   await vault.openWith(secret);
 
@@ -300,10 +301,10 @@ test("vault secret is a password field that can be shown, and is emptied on open
 test("undo and redo bring back no vault secret after a lock", SLOW, async ({ visitor }) => {
   const { vault, page } = visitor;
   const secret = await createVault(visitor);
-  await vault.choose("Lock vault");
+  await vault.lock();
   await page.keyboard.type(`${secret}\n`);
 
-  await vault.choose("Lock vault");
+  await vault.lock();
 
   await expect(vault.idField).toBeFocused();
   expect(await undoHistory(page)).not.toContain(secret);
@@ -314,17 +315,17 @@ test("undo and redo bring back nothing that was typed into a dialog", SLOW, asyn
   const secret = await createVault(visitor);
   const dialogs = {
     "#add-key": () => vault.openAddDialog(),
-    "#edit-note": () => vault.edit("GitHub"),
-    "#lines": () => vault.choose("Import and export"),
-    "#export-password": () => vault.choose("Import and export"),
-    "#unlock-id": () => vault.choose("Link a passkey"),
+    "#edit-note": () => vault.edit("Forgejo"),
+    "#lines": () => vault.setting("Import"),
+    "#export-password": () => vault.setting("Export"),
+    "#unlock-id": () => vault.setting("Show secret"),
   };
 
   for (const [field, openDialog] of Object.entries(dialogs)) {
     await openDialog();
     await page.locator(field).pressSequentially(OTHER);
     await vault.closeDialog();
-    await vault.choose("Lock vault");
+    await vault.lock();
     await vault.openWith(secret);
     await openDialog();
 
@@ -350,27 +351,28 @@ test(
   },
 );
 
-test("write from before a lock neither removes its message nor blocks opening", SLOW, async ({ visitor }) => {
+test("write from before a lock neither shows its outcome nor blocks opening", SLOW, async ({ visitor }) => {
   const { vault, page } = visitor;
   const secret = await createVault(visitor);
   const lockWhileDeleting = async (name: string) => {
-    await vault.edit(name);
-    const release = await holdResponse(page, "**/api/v1/vault/totps", () => vault.clickButton("Delete"));
-    await vault.choose("Lock vault");
+    const release = await holdResponse(page, "**/api/v1/vault/totps", () => vault.choose(name, "Move to trash"));
+    await vault.lock();
     return release;
   };
   await vault.add({ key: OTHER, issuer: "Shop" });
+  await vault.expectStatus("Added Shop.");
 
   const finishFirst = await lockWhileDeleting("Shop");
   await vault.openWith(secret);
   await finishFirst();
-  await expect(vault.rows).toHaveText([/GitHub/]);
+  await expect(vault.rows).toHaveText([/Forgejo/]);
 
-  const finishSecond = await lockWhileDeleting("GitHub");
-  const earlierMessage = await vault.message.elementHandle();
+  const finishSecond = await lockWhileDeleting("Forgejo");
   await finishSecond();
-  await earlierMessage!.waitForElementState("hidden");
-  await vault.expectLocked();
+  // Unlocking waits for that write to end.
+  await vault.openWith(secret);
+  await vault.expectOpen();
+  expect((await inspect(page)).text).not.toContain("Moved Forgejo");
 });
 
 test("link in a restored draft gets the note and the pin that are added to it", SLOW, async ({ visitor }) => {
@@ -386,7 +388,7 @@ test("link in a restored draft gets the note and the pin that are added to it", 
   await vault.dialog.getByLabel("Pin to the top").check();
   await vault.clickButton("Add");
 
-  for (const mark of ["Note", "Pinned"]) await expect(vault.row("Shop").getByText(mark)).toBeVisible();
+  await expect(page.getByRole("list", { name: "Pinned" }).getByRole("img", { name: "Has a note" })).toBeVisible();
 });
 
 test(
@@ -395,8 +397,8 @@ test(
   async ({ visitor }) => {
     const { vault, page } = visitor;
     await createLinkedVault(visitor);
-    await vault.choose("Lock vault");
-    const release = await holdResponse(page, "**/vault-ids", () => vault.clickButton("Use passkey"));
+    await vault.lock();
+    const release = await holdResponse(page, "**/vault-ids", () => vault.clickButton("Unlock with your passkey"));
     const { account } = await visitor.newTab();
     await account.open();
 
@@ -413,11 +415,11 @@ test("concealed note is not in the page, and survives a lock and an edit", SLOW,
   const { vault, page } = visitor;
   await page.clock.install();
   const secret = await createVault(visitor);
-  await vault.edit("GitHub");
+  await vault.edit("Forgejo");
   await vault.dialog.getByLabel("Note").fill("rescue-1234");
   await vault.clickButton("Save");
 
-  await vault.edit("GitHub");
+  await vault.edit("Forgejo");
   expect((await inspect(page)).text).not.toContain("rescue-1234");
   await page.clock.fastForward("15:00");
   await vault.openWith(secret);
@@ -439,44 +441,36 @@ test("changing the period, the type or the counter needs an unlock", SLOW, async
   ];
 
   for (const change of changes) {
-    await vault.edit("GitHub");
+    await vault.edit("Forgejo");
     await vault.dialog.locator("details").evaluate((settings) => settings.setAttribute("open", ""));
     await change();
     await vault.clickButton("Save");
 
     await expect(vault.unlockDialog).toBeVisible();
     await vault.unlockAgain();
-    await vault.expectStatus("Saved.");
+    await vault.expectStatus("Saved");
   }
 });
 
-test(
-  "forgetting a passkey deletes the passkeys of version 0.5.0 and keeps its offline copies",
-  SLOW,
-  async ({ visitor }) => {
-    const { vault, page } = visitor;
-    await createLinkedVault(visitor);
-    await vault.useOffline(true);
-    await vault.expectStatus("You can now open this vault offline.");
-    await vault.choose("Lock vault");
-    await page.evaluate(async () => {
-      indexedDB.deleteDatabase("postern-vault");
-      const opening = indexedDB.open("postern-vault", 1);
-      opening.onupgradeneeded = () => {
-        const store = opening.result.createObjectStore("copies");
-        store.put(new TextEncoder().encode("legacy-passkeys"), "keys");
-        store.put(new TextEncoder().encode("legacy-copy"), "another-vault");
-      };
-      await new Promise((resolve) => (opening.onsuccess = resolve));
-      opening.result.close();
-    });
+test("removing a vault from a browser asks before it deletes the offline copy", SLOW, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await createLinkedVault(visitor);
+  await vault.useOffline(true);
+  await vault.expectStatus("You can now open this vault offline.");
+  await vault.lock();
+  await expect(page.getByText("Not your vault?")).toHaveCount(0);
+  await page.context().clearCookies();
+  await vault.reload();
 
-    await vault.clickButton("Forget passkey in this browser");
+  await vault.clickButton("Remove it from this browser");
+  await vault.closeDialog();
+  expect((await inspect(page)).stored).toMatchObject({ local: ["passkeys", "used"], databases: 1 });
 
-    await expect.poll(async () => (await inspect(page)).text).not.toContain("legacy-passkeys");
-    expect((await inspect(page)).text).toContain("legacy-copy");
-  },
-);
+  await vault.clickButton("Remove it from this browser");
+  await vault.clickButton("Remove from this browser");
+  await vault.expectStatus("This browser has forgotten");
+  expect((await inspect(page)).stored).toEqual({ local: [], session: [], databases: 0, caches: 0 });
+});
 
 /** Runs an action until the server has answered its request. Returns a function that delivers the response. */
 async function holdResponse(page: Page, url: string, action: () => Promise<void>) {
@@ -505,11 +499,11 @@ async function undoHistory(page: Page): Promise<string> {
 }
 
 /** Creates a vault with one entry, and returns its secret. */
-async function createVault({ vault }: Visitor): Promise<string> {
+async function createVault({ vault }: Visitor, offer?: "accept"): Promise<string> {
   await vault.open();
-  const secret = await vault.create();
-  await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.expectStatus("Added.");
+  const secret = await vault.create(offer);
+  await vault.add({ key: KEY, issuer: "Forgejo" });
+  await vault.expectStatus("Added");
   return secret;
 }
 
@@ -517,9 +511,7 @@ async function createLinkedVault(visitor: Visitor) {
   const passkey = await SecurityKey.plugIn(visitor.page, { ...KINDS["this device"], hasPrf: true });
   await visitor.signInByEmail();
   await visitor.addKey();
-  const secret = await createVault(visitor);
-  await visitor.vault.linkPasskey();
-  await visitor.vault.expectStatus("This passkey now opens your vault.");
+  const secret = await createVault(visitor, "accept");
   return { passkey, secret };
 }
 

@@ -8,7 +8,7 @@ const NOTE = "1111-2222\n3333-4444";
 test(
   "import first names the data that it leaves out, and gives an existing entry its note",
   { tag: "@slow" },
-  async ({ visitor: { vault } }) => {
+  async ({ visitor: { vault, page } }) => {
     const rows = [
       `,ada,word,${KEY},"${NOTE}",Shop,,1`,
       `,ada,,${OTHER},${"a".repeat(3000)},Bank,,0`,
@@ -17,23 +17,22 @@ test(
     await vault.open();
     await vault.create();
     await vault.add({ key: KEY, issuer: "Shop" });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
 
     await vault.importLinks(["url,username,password,totp,extra,name,grouping,fav", ...rows].join("\n"));
-    await vault.expectStatus("Some data will be left out.");
-    await expect(vault.dialog.getByRole("listitem")).toHaveText([
+    await expect(vault.dialog.locator("[data-omissions]").getByRole("listitem")).toHaveText([
       /too long.*Bank: ada$/,
       /without a setup key.*Safe$/,
       /^Passwords.*Shop: ada$/,
     ]);
-    await expect(vault.dialog.getByRole("listitem").first()).toBeInViewport();
-    await expect(vault.dialog).toContainText("Existing entries that get a note or a pin: 1");
-    await expect(vault.rows).toHaveCount(1);
+    await expect(vault.dialog.locator("[data-omissions]").getByRole("listitem").first()).toBeInViewport();
+    await expect(vault.dialog).toContainText("1 entry in your vault will gain a note, tags or a pin.");
+    await expect(page.locator("li.vault-row")).toHaveCount(1);
 
-    await vault.clickButton("Import");
-    await vault.expectStatus("New entries: 1. Existing entries that got a note or a pin: 1.");
-    await vault.edit("Shop");
-    await vault.showNote();
+    await vault.submitImport();
+    await vault.expectStatus("Imported 2 entries.");
+    await vault.choose("Shop", "Show note");
+    await vault.unlockAgain();
     await expect(vault.dialog.getByLabel("Note")).toHaveValue(NOTE);
     await vault.closeDialog();
 
@@ -52,12 +51,12 @@ test(
     await vault.openAddDialog();
     await note.fill("a".repeat(5000));
     await vault.add({ key: `otpauth://totp/Shop:ada?secret=${KEY}` });
-    await vault.expectStatus("The note is too long.");
+    await vault.expectStatus("The note and the tags are too long.");
     await expect(note).toBeFocused();
     await expect(note).toHaveValue("a".repeat(5000));
     await note.fill("first");
     await vault.clickButton("Add");
-    await expect(vault.row("Shop").getByText("Note")).toBeVisible();
+    await expect(vault.row("Shop").getByRole("img", { name: "Has a note" })).toBeVisible();
 
     const { vault: phone } = await newVisitor();
     await phone.open();
@@ -66,7 +65,7 @@ test(
     await phone.showNote();
     await phone.dialog.getByLabel("Note").fill("from the phone");
     await phone.clickButton("Save");
-    await phone.expectStatus("Saved.");
+    await phone.expectStatus("Saved");
 
     await vault.edit("Shop");
     await vault.showNote();

@@ -21,11 +21,11 @@ test("QR code in a file, a screenshot or the clipboard fills the entry form", as
   const form = await vault.openAddDialog();
   const picture = form.getByLabel("Read a QR code from a picture");
   await picture.setInputFiles({ name: "screen.png", mimeType: "image/png", buffer: screenshot });
-  await vault.expectStatus("Read.");
+  await vault.expectStatus("We’ve read the QR code.");
   await expect(form.getByLabel("Setup key")).toHaveValue(enrolled);
   await expect(form.getByLabel("Account")).toHaveValue(/^ada@example\.org \([0-9A-F]{4}\)$/);
   await vault.clickButton("Add");
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
   await vault.expectCode("Postern", new TotpApp(enrolled));
 
   await vault.openAddDialog();
@@ -82,12 +82,12 @@ test("QR code in an SVG file is read, including the portal's own", { tag: "@slow
   }
 
   await vault.closeDialog();
-  await vault.choose("Import and export");
+  await vault.setting("Import");
   await page
     .getByLabel("Export of another app")
     .setInputFiles(join(import.meta.dirname, "../../fixtures/qr-segno.svg"));
-  await vault.expectStatus("Read.");
-  await vault.clickButton("Import");
+  await expect(vault.dialog).toContainText("1 entry is ready to import.");
+  await vault.submitImport();
   await expect(vault.row("Shop")).toContainText("ada");
   await vault.expectCode("Shop", new TotpApp(OTHER));
 });
@@ -137,19 +137,18 @@ test("entry's QR code can be shown and read without newer browser APIs", { tag: 
   await vault.create();
 
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
 
-  await vault.edit("GitHub");
-  await vault.clickButton("Show QR code");
+  await vault.choose("GitHub", "Show QR code");
   await vault.unlockAgain();
   const picture = await page.getByRole("img", { name: "QR code of this entry" }).screenshot();
   await vault.closeDialog();
   await expect(page.locator("[data-entry-qr] path")).toHaveCount(0);
 
-  await vault.choose("Lock vault");
+  await vault.lock();
   await vault.create();
   await pasteImage(page, picture);
-  await vault.expectStatus("Read.");
+  await vault.expectStatus("We’ve read the QR code.");
 
   await vault.clickButton("Add");
   await expect(vault.row("GitHub")).toContainText("ada");
@@ -167,10 +166,9 @@ test(
     await vault.importLinks(
       ["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"),
     );
-    await vault.expectStatus("New entries: 2.");
+    await vault.expectStatus("Imported 2 entries.");
 
-    await vault.choose("Import and export");
-    await vault.clickButton("Show QR codes");
+    await vault.beginExport("codes");
     await vault.unlockAgain();
     const codes = page.getByRole("img", { name: "QR code of this entry" });
     await expect(codes).toHaveCount(2);
@@ -178,7 +176,7 @@ test(
     const pictures = await Promise.all((await codes.all()).map((code) => code.screenshot()));
     await page.emulateMedia({ media: "print" });
     await expect(codes.last()).toBeVisible();
-    await expect(page.getByRole("heading", { name: "B" })).toBeVisible();
+    await expect(page.locator("[data-codes]").getByText("B", { exact: true })).toBeVisible();
 
     for (const other of ["QR codes of all entries", "Your vault"])
       await expect(page.getByRole("heading", { name: other })).toBeHidden();
@@ -186,13 +184,13 @@ test(
     await vault.clickButton("Back to the vault");
     await expect(codes).toHaveCount(0);
 
-    await vault.choose("Import and export");
+    await vault.setting("Import");
     await page
       .getByLabel("Export of another app")
       .setInputFiles(pictures.map((buffer, n) => ({ name: `${n}.png`, mimeType: "image/png", buffer })));
-    await expect(vault.dialog.getByText("Entries to import: 2")).toBeVisible();
+    await expect(vault.dialog.getByText("2 entries are already in your vault.")).toBeVisible();
 
-    await vault.clickButton("Import");
+    await vault.submitImport();
     await vault.expectStatus("Nothing was added.");
   },
 );

@@ -23,7 +23,7 @@ test("one code of 80 is copied by typing its letters and Enter", async ({ visito
     await page.keyboard.type(`${letters}\n`);
 
     const entry = ENTRIES.find((otp) => otp.issuer === issuer && otp.account === account);
-    await vault.expectStatus("Copied.", issuer);
+    await vault.expectCopied(issuer);
     expect(await clipboard(page)).toBe(hotpCode(entry?.secret ?? "", Math.floor(now / 30_000)));
   }
 });
@@ -35,7 +35,11 @@ test(
     const search = page.getByLabel("Search");
     await page.setViewportSize({ width: 390, height: 660 });
 
-    await vault.rows.nth(40).getByRole("button", { name: /^Edit/ }).press("Space");
+    await vault.rows
+      .nth(40)
+      .getByRole("button", { name: /^More actions/ })
+      .press("Space");
+    await page.keyboard.press("Enter");
     await vault.dialog.getByRole("button", { name: "Cancel" }).press("x");
     await vault.closeDialog();
     await expect(vault.rows.first()).not.toBeInViewport();
@@ -59,7 +63,7 @@ test(
 
     await page.keyboard.type("tok\n");
 
-    await vault.expectStatus("Copied.", "Token");
+    await vault.expectCopied("Token");
     expect(await clipboard(page)).toBe(hotpCode(key, 7));
   },
 );
@@ -69,33 +73,30 @@ test(
   { tag: "@slow" },
   async ({ visitor: { vault } }) => {
     await vault.orderBy("newest");
-    await vault.clickButton("Edit Gandi", vault.row("Gandi").filter({ hasText: "school" }));
-    await vault.dialog.getByLabel("Pin to the top").check();
-    await vault.clickButton("Save");
-    await expect(vault.rows.first().getByRole("button", { name: "Edit Gandi" })).toBeFocused();
-
+    await vault.clickButton("More actions for Gandi", vault.row("Gandi").filter({ hasText: "school" }));
+    await vault.clickButton("Pin");
+    await expect(vault.rows.first().getByRole("button", { name: "More actions for Gandi" })).toBeFocused();
     await vault.reload();
 
     await expect(vault.rows.first()).toContainText(/Gandi.*school/);
-    await expect(vault.rows.first().getByText("Pinned")).toBeVisible();
     await expect(vault.rows.nth(1)).toContainText(/Zulip.*work/);
   },
 );
 
 test(
-  "new search removes the message of a copy, but not the offer to undo",
+  "new search removes the message of a success, but not the offer to undo",
   { tag: "@slow" },
   async ({ visitor: { vault, page } }) => {
-    await page.keyboard.type("git\n");
-    await vault.expectStatus("Copied.");
+    await vault.add({ key: "JBSWY3DPEHPK3PXP", issuer: "Shop" });
+    await vault.expectStatus("Added");
 
     await page.keyboard.type("qqq\n");
     expect(await vault.message.count()).toBe(0);
 
     await page.getByLabel("Search").fill("github work");
-    await vault.clickButton(/^Edit/, vault.rows.first());
-    await vault.clickButton("Delete");
-    await vault.expectStatus("Deleted.");
+    await vault.clickButton(/^More actions/, vault.rows.first());
+    await vault.clickButton("Move to trash");
+    await vault.expectStatus("to the trash.");
     await page.getByLabel("Search").fill("qqq");
     await expect(page.getByRole("button", { name: "Undo" })).toBeVisible();
   },

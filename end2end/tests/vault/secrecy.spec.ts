@@ -27,18 +27,18 @@ test(
     await vault.open();
     const id = await vault.create();
     await vault.add({ key: SECRET, issuer: ISSUER, account: ACCOUNT });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
     await vault.add({ key: SECRET, issuer: TOKEN, account: ACCOUNT, type: "hotp", counter: 3 });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
     await vault.clickButton(`Next code for ${TOKEN}`);
     await vault.edit(ISSUER);
     await vault.dialog.getByLabel("Service").fill(NEW_ISSUER);
     await vault.clickButton("Save", vault.dialog);
-    await vault.expectStatus("Saved.");
+    await vault.expectStatus("Saved");
     expect((await vault.exportLinks()).join()).toContain(SECRET);
     await vault.reload();
     await vault.expectOpen();
-    await vault.choose("Lock vault");
+    await vault.lock();
     await vault.openWith(id);
     await vault.expectOpen();
     await expect(vault.rows).toHaveCount(2);
@@ -102,9 +102,12 @@ test(
     expect(await vault.exportLinks()).toHaveLength(1);
 
     await vault.closeDialog();
-    await page.locator("li.vault-row.broken").first().getByRole("button", { name: /^Edit/ }).click();
-    await vault.clickButton("Delete", vault.dialog);
-    await vault.expectStatus("Deleted.");
+    await vault.goTo("all");
+    await page.locator("li.vault-row.broken [data-more]").first().click();
+    await vault.clickButton("Delete permanently");
+    await vault.clickButton("Delete permanently");
+    await vault.unlockAgain();
+    await vault.expectStatus("Deleted 1 entry permanently.");
 
     const otherBrowser = await newVisitor();
     await otherBrowser.vault.open();
@@ -124,17 +127,17 @@ test(
     await page.clock.install();
     await vault.open();
     await vault.openWith(id);
-    await expect(page.getByText("1000 entries")).toBeVisible();
+    await expect(page.getByRole("button", { name: "All entries 1000" })).toBeVisible();
     await expect(vault.rows.first().locator("[data-code]")).toHaveText(/\d/);
-    const ticked = await changedRows(page, () => page.clock.runFor(5000));
-    expect(ticked, "rows whose rings went on").toBeGreaterThan(2);
+    const ticked = await changedRows(page, () => page.clock.runFor(30_000));
+    expect(ticked, "rows whose codes changed").toBeGreaterThan(2);
     expect(ticked).toBeLessThan(50);
     expect(await vault.rows.count()).toBeLessThan(200);
 
     await page.clock.setSystemTime(Date.now());
     const search = page.getByLabel("Search");
     await search.pressSequentially("service 73");
-    await expect(page.getByText("20 of 1000 entries")).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Found 20 of 1000" })).toBeVisible();
     const app = new TotpApp(SECRET);
     await vault.expectCode("Service 731", app);
     await search.fill("");
@@ -218,7 +221,7 @@ async function changedRows(page: Page, action: () => Promise<unknown>): Promise<
         if (row) seen.add(row);
       }
     });
-    observer.observe(document.querySelector("[data-list]") ?? document, {
+    observer.observe(document.querySelector("[data-lists]") ?? document, {
       attributes: true,
       characterData: true,
       childList: true,
@@ -238,9 +241,8 @@ test(
     await vault.create();
 
     await vault.add({ key: SECRET, issuer: ISSUER });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
 
-    await vault.edit(ISSUER);
     let response = () => {};
     const intercepted = new Promise<void>((onIntercept) => {
       void page.route("**/api/v1/vault/totps", async (route) => {
@@ -249,9 +251,9 @@ test(
         await route.continue();
       });
     });
-    await vault.clickButton("Delete", vault.dialog);
+    await vault.choose(ISSUER, "Move to trash");
     await intercepted;
-    await vault.choose("Lock vault");
+    await vault.lock();
     const shown = await page.evaluateHandle((name) => {
       const seen = { name: false };
       const capture = () => {

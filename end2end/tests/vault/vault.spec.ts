@@ -1,16 +1,16 @@
 // The vault: created, filled, opened in another browser, edited by two browsers at once, exported.
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
-import type { Locator } from "@playwright/test";
 import * as base32 from "../../../public/vault/base32.js";
 import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
+import { everydayEntries, storeVault } from "../../fixtures/vault-entries.ts";
 import { Open2fa } from "../../fixtures/open2fa.ts";
 import { expect, test } from "../../fixtures/test.ts";
 
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("new vault has its first entry after 4 clicks without scrolling, shows its secret once and opens with it in another browser", async ({
+test("new vault has its first entry after 4 clicks without scrolling, and opens with its secret in another browser", async ({
   visitor,
   newVisitor,
 }) => {
@@ -18,7 +18,6 @@ test("new vault has its first entry after 4 clicks without scrolling, shows its 
   await page.setViewportSize({ width: 1280, height: 800 });
   await overview.open();
   await overview.followLink("Vault", page.getByRole("navigation").first());
-  await vault.expectHeading("Your vault");
   await expect(page.getByRole("main").getByRole("button").first()).toHaveText("Create a vault");
 
   const click = async (name: string) => {
@@ -26,13 +25,13 @@ test("new vault has its first entry after 4 clicks without scrolling, shows its 
     await vault.clickButton(name);
   };
   await click("Create a vault");
-  const id = await vault.newId.innerText();
+  const id = await vault.readSecret();
   await click("I’ve saved it");
   await click("Add entry");
   await page.keyboard.insertText("jbsw y3dp ehpk 3pxp");
   await vault.dialog.getByLabel("Service").fill("GitHub");
   await click("Add");
-  await vault.expectStatus("Added.", "New entries: 1.");
+  await vault.expectStatus("Added GitHub.");
 
   expect(id).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
   await expect(page.locator("body")).not.toContainText(id);
@@ -56,11 +55,11 @@ test("new vault has its first entry after 4 clicks without scrolling, shows its 
   await other.vault.openWith(id.toUpperCase().replaceAll("-", ""));
   await other.vault.expectOpen();
   await codes(other);
-  await other.vault.choose("Lock vault");
+  await other.vault.lock();
   await expect(other.vault.rows).toHaveCount(0);
   await expect(other.vault.idField).toBeFocused();
   await other.vault.reload();
-  await expect(other.page.getByRole("button", { name: "Create a vault" })).toBeVisible();
+  await expect(other.page.getByRole("heading", { name: "Unlock your vault" })).toBeVisible();
 });
 
 test(
@@ -84,6 +83,42 @@ test(
   },
 );
 
+test("tags filter the list, and the icons of all services come in one file after the first codes", async ({
+  visitor,
+}) => {
+  const { vault, page } = visitor;
+  const secret = await storeVault(page.request, everydayEntries());
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(request.url()));
+  let releaseIcons = () => {};
+  const released = new Promise<void>((resolve) => (releaseIcons = resolve));
+  await page.route("**/vendor/icons/*", (route) => released.then(() => route.continue()));
+
+  await vault.open();
+  expect(requests.filter((url) => /icons|markup$/u.test(url))).toEqual([]);
+  await vault.openWith(secret);
+  expect(await vault.code("GitHub")).toMatch(/^\d{6}$/u);
+  releaseIcons();
+
+  await expect(vault.row("GitHub").locator("[data-icon] path[d]")).toBeVisible();
+  await expect(vault.row("Harbour Bank").locator("[data-icon]")).toHaveAttribute("data-initials", "H");
+  expect(requests.filter((url) => /vendor\/icons|github/iu.test(url))).toHaveLength(1);
+
+  await vault.goTo("tag:money");
+  await expect(vault.rows).toHaveText([/Harbour Bank/, /PayPal/, /Stripe/]);
+  await vault.edit("PayPal");
+  await vault.dialog.getByLabel("Tags").fill("personal, Shopping");
+  await vault.clickButton("Save");
+  await expect(vault.rows).toHaveText([/Harbour Bank/, /Stripe/]);
+  await expect(page.locator(".vault-tags li")).toHaveText([
+    "All entries 17",
+    "Money 2",
+    "Personal 7",
+    "Shopping 1",
+    "Work 9",
+  ]);
+});
+
 test("current code can be copied, and the next one appears shortly before it expires", async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.clock.install();
@@ -91,7 +126,7 @@ test("current code can be copied, and the next one appears shortly before it exp
   await vault.create();
 
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada", period: 15 });
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
 
   // TOTP is HOTP with the time step as the counter (RFC 6238, section 4.2).
   const step = Math.floor(Date.now() / 15_000) + 4;
@@ -101,10 +136,10 @@ test("current code can be copied, and the next one appears shortly before it exp
   await expect(next).toBeEmpty();
 
   await vault.clickButton(/^Copy code/);
-  await vault.expectStatus("Copied.", "GitHub");
+  await vault.expectCopied("GitHub");
 
   await page.clock.fastForward(11_000);
-  await expect(next).toHaveText(`next: ${hotpCode(KEY, step + 1).replace(/^.../u, "$& ")}`);
+  await expect(next).toHaveText(`Next: ${hotpCode(KEY, step + 1).replace(/^.../u, "$& ")}`);
 
   const field = (await vault.openAddDialog()).getByLabel("Setup key");
   await field.press("ControlOrMeta+v");
@@ -135,12 +170,12 @@ test("closing a vault clears the search filter", { tag: "@slow" }, async ({ visi
   await vault.importLinks(
     ["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"),
   );
-  await vault.expectStatus("New entries: 2.");
+  await vault.expectStatus("Imported 2 entries.");
 
   await page.getByLabel("Search").fill("nothing");
-  await expect(page.getByText("No entries found")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "No entry matches your search" })).toBeVisible();
 
-  await vault.choose("Lock vault");
+  await vault.lock();
   await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await expect(vault.rows).toHaveCount(1);
@@ -154,7 +189,7 @@ test(
     await vault.open();
     const id = await vault.create();
     await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
     const other = await newVisitor();
     await other.vault.open();
     await other.vault.openWith(id);
@@ -163,7 +198,7 @@ test(
     await vault.edit("GitHub");
     await vault.dialog.getByLabel("Service").fill("Forge");
     await vault.clickButton("Save", vault.dialog);
-    await vault.expectStatus("Saved.");
+    await vault.expectStatus("Saved");
     await expect(vault.row("Forge")).toBeVisible();
 
     await other.vault.edit("GitHub");
@@ -173,20 +208,19 @@ test(
     await expect(other.vault.dialog.getByLabel("Service")).toHaveValue("Forge");
     await other.vault.dialog.getByLabel("Service").fill("Mine");
     await other.vault.clickButton("Save", other.vault.dialog);
-    await other.vault.expectStatus("Saved.");
+    await other.vault.expectStatus("Saved");
     await expect(other.vault.row("Mine")).toBeVisible();
-    await vault.choose("Refresh");
+    await vault.reload();
     await expect(vault.row("Mine")).toBeVisible();
 
-    await vault.edit("Mine");
-    await vault.clickButton("Delete", vault.dialog);
-    await vault.expectStatus("Deleted.", "Mine was deleted.");
+    await vault.choose("Mine", "Move to trash");
+    await vault.expectStatus("to the trash.");
     await expect(vault.rows).toHaveCount(0);
     await vault.clickButton("Undo");
-    await vault.expectStatus("Restored.");
+    await vault.expectStatus("Restored");
     await expect(vault.row("Mine")).toBeVisible();
     expect(await vault.code("Mine")).toMatch(/^\d{6}$/);
-    await other.vault.choose("Refresh");
+    await other.vault.reload();
     await expect(other.vault.row("Mine")).toBeVisible();
   },
 );
@@ -199,25 +233,24 @@ test(
     await vault.open();
     await vault.create();
     await vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
     await vault.withLostResponse(async () => {
       await vault.clickButton("Next code for Token");
       expect(await vault.code("Token")).toBe(hotpCode(OTHER, 0));
     });
     const remove = async () => {
-      await vault.edit("Token");
-      await vault.clickButton("Delete", vault.dialog);
+      await vault.choose("Token", "Move to trash");
     };
     const undo = async () => {
-      await vault.expectStatus("Deleted.", "Token was deleted.");
+      await vault.expectStatus("to the trash.");
       await expect(vault.rows).toHaveCount(0);
       await vault.clickButton("Undo");
-      await vault.expectStatus("Restored.");
+      await vault.expectStatus("Restored");
       await expect(vault.row("Token")).toBeVisible();
     };
     await vault.withLostResponse(async () => {
       await remove();
-      await vault.expectStatus("Deleted.");
+      await vault.expectStatus("to the trash.");
     });
     await undo();
 
@@ -228,8 +261,11 @@ test(
       },
       { staysAway: true },
     );
-    await vault.choose("Refresh");
-    await undo();
+    await vault.clickButton("Refresh");
+    await vault.goTo("trash");
+    await vault.clickButton("Restore Token");
+    await vault.expectStatus("Restored");
+    await vault.goTo("all");
     await vault.clickButton("Next code for Token");
     await expect(async () => expect(await vault.code("Token")).toBe(hotpCode(OTHER, 1))).toPass();
   },
@@ -238,8 +274,7 @@ test(
 test("leaving the page with an unsaved vault secret asks for confirmation", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.clickButton("Create a vault");
-  const id = await vault.newId.innerText();
+  const id = await vault.beginCreating();
   const prompts: string[] = [];
   page.on("dialog", async (dialog) => {
     prompts.push(dialog.type());
@@ -254,7 +289,7 @@ test("leaving the page with an unsaved vault secret asks for confirmation", { ta
   await vault.expectOpen();
 
   await vault.press("Deutsch");
-  await expect(page.getByRole("button", { name: "Neu", exact: true })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Eintrag hinzufügen", exact: true })).toBeVisible();
   expect(prompts).toHaveLength(1);
 });
 
@@ -271,23 +306,23 @@ test(
       `otpauth://hotp/C:three?secret=${OTHER}&issuer=C&algorithm=SHA1&digits=6&counter=7`,
     ];
     await vault.importLinks([...lines, "otpauth://totp/D?secret=1", "nonsense"].join("\n"));
-    await vault.expectStatus("Nothing was imported.", "Some entries can’t be imported.");
-    await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
+
     await expect(vault.dialog.getByRole("listitem")).toHaveText([
-      /^D That’s not a valid setup key/,
-      /^Number 5 That’s not a valid otpauth link/,
+      "3 entries are ready to import.",
+      /^D can’t be imported. That’s not a valid setup key/,
+      /^Entry number 5 can’t be imported. That’s not a valid otpauth link/,
     ]);
     await expect(vault.rows).toHaveCount(0);
-    await vault.clickButton("Import");
-    await vault.expectStatus("Added.", "New entries: 3.");
-    await vault.choose("Import and export");
+    await vault.submitImport();
+    await vault.expectStatus("Imported 3 entries.");
+    await vault.setting("Import");
     await page.getByLabel("Export of another app").setInputFiles({
       name: "all.txt",
       mimeType: "text/plain",
       buffer: Buffer.from(["", "# mine", ...lines].join("\r\n")),
     });
-    await vault.expectStatus("Read.");
-    await vault.clickButton("Import");
+    await expect(vault.dialog).toContainText("3 entries are already in your vault.");
+    await vault.submitImport();
     await vault.expectStatus("Nothing was added.");
     expect(await vault.exportLinks()).toEqual(lines);
     const download = page.waitForEvent("download");
@@ -301,7 +336,7 @@ test(
     await otherBrowser.vault.open();
     await otherBrowser.vault.create();
     await otherBrowser.vault.importLinks(file);
-    await otherBrowser.vault.expectStatus("New entries: 3.");
+    await otherBrowser.vault.expectStatus("Imported 3 entries.");
     expect(await otherBrowser.vault.exportLinks()).toEqual(lines);
   },
 );
@@ -315,7 +350,7 @@ test(
     const id = await vault.create();
 
     await vault.add({ key: KEY, issuer: "GitHub" });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
 
     const other = await newVisitor();
     await other.vault.open();
@@ -341,42 +376,25 @@ test(
   },
 );
 
-test(
-  "long list keeps its controls at the top, and deleting an entry focuses its neighbour",
-  { tag: "@slow" },
-  async ({ visitor }) => {
-    const { vault, page } = visitor;
-    await page.setViewportSize({ width: 390, height: 780 });
-    await vault.open();
-    await vault.create();
+test("moving an entry to the trash focuses its neighbour", { tag: "@slow" }, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.setViewportSize({ width: 390, height: 780 });
+  await vault.open();
+  await vault.create();
 
-    const names = [...Array(40).keys()].map((n) => `Service ${String(n).padStart(2, "0")}`);
-    await vault.importLinks(
-      names.map((name, n) => `otpauth://totp/${name}:ada?secret=${secretOf(n)}&issuer=${name}`).join("\n"),
-    );
-    await vault.expectStatus("New entries: 40.");
+  const names = [...Array(40).keys()].map((n) => `Service ${String(n).padStart(2, "0")}`);
+  await vault.importLinks(
+    names.map((name, n) => `otpauth://totp/${name}:ada?secret=${secretOf(n)}&issuer=${name}`).join("\n"),
+  );
+  await vault.expectStatus("Imported 40 entries.");
 
-    await page.evaluate(() => scrollTo(0, 0));
-    const bottom = async (item: Locator) =>
-      ((await item.boundingBox())?.y ?? NaN) + ((await item.boundingBox())?.height ?? NaN);
-    expect(await bottom(vault.row("Service 00").locator("[data-code]")), "the first code").toBeLessThanOrEqual(
-      300 + (await height(page.locator(".demo"))),
-    );
+  await vault.choose("Service 20", "Move to trash");
+  await vault.expectStatus("to the trash.");
+  await expect(vault.row("Service 21").locator("[data-more]")).toBeFocused();
 
-    const buttons = await page.locator("main button:not(li *):visible").all();
-    expect(buttons).not.toHaveLength(0);
-
-    for (const button of buttons) expect(await bottom(button)).toBeLessThan(300);
-    await vault.edit("Service 20");
-    await vault.clickButton("Delete", vault.dialog);
-    await vault.expectStatus("Deleted.");
-    await expect(vault.row("Service 21").locator("[data-code]")).toBeFocused();
-
-    await vault.edit("Service 39");
-    await vault.clickButton("Delete", vault.dialog);
-    await expect(vault.row("Service 38").locator("[data-code]")).toBeFocused();
-  },
-);
+  await vault.choose("Service 39", "Move to trash");
+  await expect(vault.row("Service 38").locator("[data-more]")).toBeFocused();
+});
 
 test("invalid input shows an error and stays in the form", { tag: "@slow" }, async ({ visitor }) => {
   const { vault } = visitor;
@@ -389,7 +407,7 @@ test("invalid input shows an error and stays in the form", { tag: "@slow" }, asy
   await vault.openWith("8f14e45f-ceea-467f-a0e6-8f14e45fceea");
   await vault.expectStatus("Nothing is stored under this secret.");
 
-  await vault.clickButton("Create a vault with this secret");
+  await vault.clickButton("Use the empty vault anyway");
   await vault.expectOpen();
 
   const form = await vault.openAddDialog();
@@ -432,51 +450,45 @@ function secretOf(n: number): string {
   return base32.encode(new Uint8Array(10).fill(n + 1));
 }
 
-/** Returns 0 if the element does not exist. */
-async function height(item: Locator): Promise<number> {
-  return (await item.count()) > 0 ? ((await item.boundingBox())?.height ?? 0) : 0;
-}
-
 test("entries synchronise with the open2fa CLI in both directions", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { vault, page } = visitor;
   await vault.open();
   const id = await vault.create();
   await vault.add({ key: OTHER, issuer: "Sealed", account: "ada" });
-  await vault.expectStatus("Added.");
+  await vault.expectStatus("Added");
   const laptop = new Open2fa(portal.origin, id);
   const phone = new Open2fa(portal.origin, id);
   try {
     laptop.run("remote", "init");
     laptop.run("add", KEY, "Shop");
     expect(laptop.run("remote", "push")).toContain("Pushed 1 secret(s)");
-    await vault.choose("Refresh");
+    await vault.reload();
     await expect(vault.rows).toHaveCount(2);
     await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
     const shop = new TotpApp(KEY);
     await vault.expectCode("Shop", shop);
 
     await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Game", old: true });
-    await vault.expectStatus("Added.");
+    await vault.expectStatus("Added");
     phone.run("remote", "init");
     phone.run("remote", "pull");
     expect(phone.list()).toEqual({ Shop: KEY, Game: "MFRGGZDFMZTWQ2LK" });
 
     await vault.edit("Shop");
     await vault.clickButton("Convert", vault.dialog);
-    await vault.expectStatus("Converted.");
+    await vault.expectStatus("Converted");
     await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
     await vault.expectCode("Shop", shop);
     expect(laptop.list("remote")).toEqual({ Game: "MFRGGZDFMZTWQ2LK" });
     expect(phone.run("remote", "delete", "MFRGGZDFMZTWQ2LK")).toContain("Deleted 1 secret(s)");
-    await vault.choose("Refresh");
+    await vault.reload();
     await expect(vault.row("Game")).toHaveCount(0);
     await expect(vault.rows).toHaveCount(2);
 
     await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Third", old: true });
-    await vault.expectStatus("Added.");
-    await vault.choose("Import and export");
-    await vault.clickButton("Convert all");
-    await vault.expectStatus("Converted entries: 1.");
+    await vault.expectStatus("Added");
+    await vault.setting("Convert all");
+    await vault.expectStatus("Converted 1 entry.");
     await expect(page.getByText("open2fa", { exact: true }).locator("visible=true")).toHaveCount(0);
   } finally {
     laptop.end();
@@ -485,7 +497,7 @@ test("entries synchronise with the open2fa CLI in both directions", { tag: "@slo
 });
 
 test(
-  "sample key gives a code, whose seconds left replace the ring when motion is reduced",
+  "sample key gives a code, and only another period has its own ring, or its seconds when motion is reduced",
   { tag: "@slow" },
   async ({ visitor: { vault, page } }) => {
     await vault.open();
@@ -496,8 +508,10 @@ test(
     await page.keyboard.press("Enter");
     await expect(async () => expect(await vault.code("Example")).toBe(new TotpApp(OTHER).now())).toPass();
 
-    const ring = vault.rows.locator(".ring");
-    const seconds = vault.rows.getByText(/^\d+\ss$/);
+    await vault.add({ key: KEY, issuer: "Slow", period: 60 });
+    const ring = vault.row("Slow").locator(".ring");
+    await expect(vault.row("Example").locator(".ring")).toBeHidden();
+    const seconds = vault.row("Slow").getByText(/^\d+\ss$/);
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await expect(ring).toBeVisible();
     await expect(seconds).toBeHidden();

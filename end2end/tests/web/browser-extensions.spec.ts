@@ -46,10 +46,10 @@ test(
     await visitor.signInByEmail();
     await visitor.addKey();
     await vault.open();
-    await vault.create();
-    await vault.linkPasskey();
-    await vault.expectStatus("This passkey now opens your vault.");
-    await vault.choose("Lock vault");
+    await vault.create("accept");
+    await vault.add({ key: "JBSWY3DPEHPK3PXP", issuer: "Shop" });
+    await vault.expectStatus("Added");
+    await vault.lock();
     await page.evaluate(() => {
       const get = navigator.credentials.get.bind(navigator.credentials);
       navigator.credentials.get = async (options) => {
@@ -65,8 +65,8 @@ test(
       };
     });
 
-    await pressInVain(page, "Use passkey", "get");
-    await vault.clickButton("Use passkey");
+    await pressInVain(page, "Unlock with your passkey", "get");
+    await vault.clickButton("Unlock with your passkey");
 
     await vault.expectOpen();
   },

@@ -202,39 +202,40 @@ test.describe("with scripts", () => {
       await enters(button("Add entry"));
       await type("Setup key", "otpauth://hotp/Bank:ada?secret=GEZDGNBVGY3TQOJQ&issuer=Bank&counter=1");
       await page.keyboard.press("Enter");
-      await vault.expectStatus("Added.");
+      await vault.expectStatus("Added");
 
       await enters(button("Add entry"));
       await type("Setup key", "otpauth://totp/Shop:ada?secret=GEZDGNBVGY3TQOJQ&issuer=Shop");
       await page.keyboard.press("Enter");
-      await vault.expectStatus("Added.");
+      await vault.expectStatus("Added");
 
       await enters(button("Next code for Bank"));
       expect(await vault.code("Bank")).toBe(hotpCode("GEZDGNBVGY3TQOJQ", 1));
       await expect(page.getByRole("button", { name: "Next code for Bank" })).toBeFocused();
 
-      await type("Search", "shop");
+      await type("Search your vault", "shop");
       await expect(vault.rows).toHaveCount(1);
 
-      await enters(button("Edit Shop"));
+      await enters(button("More actions for Shop"));
+      await enters(button("Edit"));
       await page.keyboard.press("ControlOrMeta+a");
       await page.keyboard.type("Store");
       await page.keyboard.press("Enter");
-      await vault.expectStatus("Saved.");
+      await vault.expectStatus("Saved");
       await expect(vault.rows).toHaveCount(0);
 
-      await type("Search", "");
+      await type("Search your vault", "");
       await page.keyboard.press("ControlOrMeta+a");
       await page.keyboard.press("Delete");
-      await enters(button("Edit Store"));
-      await enters(button("Delete"));
-      await vault.expectStatus("Deleted.");
+      await enters(button("More actions for Store"));
+      await page.keyboard.press("ArrowUp");
+      await page.keyboard.press("Enter");
+      await vault.expectStatus("to the trash.");
 
       await enters(button("Undo"));
-      await vault.expectStatus("Restored.");
+      await vault.expectStatus("Restored");
       await expect(vault.rows).toHaveCount(2);
 
-      await enters(({ page }) => page.locator("summary", { hasText: "More" }));
       await enters(button("Lock vault"));
       await expect(vault.rows).toHaveCount(0);
     },
@@ -384,12 +385,17 @@ async function tabTo({ page }: BasePage, target: Locator) {
 async function expectFocusVisible(target: Locator) {
   await expect(target).toBeInViewport();
   const drawn = await target.evaluate((item) => {
-    const outlined = (element: Element | null) => {
+    const outlined = (element: Element | null, part?: string) => {
       if (!element) return false;
-      const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(element);
+      const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(element, part);
       return (outlineStyle !== "none" && parseFloat(outlineWidth) >= 2) || boxShadow !== "none";
     };
-    return outlined(item) || outlined(item.nextElementSibling) || outlined(item.closest("label"));
+    return (
+      outlined(item) ||
+      outlined(item, "::after") ||
+      outlined(item.nextElementSibling) ||
+      outlined(item.closest("label"))
+    );
   });
   expect(drawn, `the focus on ${target} can be seen`).toBe(true);
 }

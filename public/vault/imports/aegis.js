@@ -2,7 +2,7 @@
 /** Exports of Aegis (github.com/beemdevelopment/Aegis, `docs/vault.md`): JSON whose `db` may be encrypted. */
 import { InputError } from "../error.js";
 import { fromBase64, fromHex, concat } from "./encodings.js";
-import { collect, list } from "./outcome.js";
+import { collect, groupNames, list } from "./outcome.js";
 import { decryptedJson, openGcm, scrypt } from "./password.js";
 
 /** @typedef {import("./password.js").Unlock} Unlock */
@@ -23,9 +23,11 @@ export function recognises({ json }) {
 /** @param {import("./file.js").Content} file @param {Unlock} [unlock] */
 export async function read({ json }, unlock) {
   const db = typeof json.db === "string" ? await decrypt(json, unlock) : json.db;
+  const namesOf = groupNames(db?.groups, "uuid");
   return collect(list(db?.entries), ({ type, name: account, issuer, info, note, favorite, group, groups, icon }) => {
-    const extras = { groups: [group, groups], icons: icon };
-    return { ...info, type, issuer, account, algorithm: info?.algo, note, pinned: favorite, extras };
+    // Before version 3 of the format, an entry had the name of one group.
+    const annotations = { note, pinned: favorite, tags: [group, namesOf(groups)] };
+    return { ...info, type, issuer, account, algorithm: info?.algo, ...annotations, extras: { icons: icon } };
   });
 }
 

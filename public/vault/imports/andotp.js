@@ -24,8 +24,8 @@ export function recognises({ bytes, json }) {
 /** @param {import("./file.js").Content} file @param {import("./password.js").Unlock} [unlock] */
 export async function read({ bytes, json }, unlock) {
   const entries = json ?? (await decrypt(bytes, unlock));
-  return collect(list(entries), ({ label, tags, thumbnail = "Default", ...entry }) => {
-    return { ...entry, account: label, extras: { groups: tags, icons: thumbnail !== "Default" } };
+  return collect(list(entries), ({ label, thumbnail = "Default", ...entry }) => {
+    return { ...entry, account: label, extras: { icons: thumbnail !== "Default" } };
   });
 }
 

@@ -8,7 +8,7 @@ import { hmac } from "../hmac.js";
 import { isUri } from "../otpauth.js";
 import { headOf, records, rowsOf } from "./csv.js";
 import { fromBase64, concat } from "./encodings.js";
-import { collectLogins, list } from "./outcome.js";
+import { collectLogins, groupNames, list } from "./outcome.js";
 import { argon2id, decryptedJson, openCbc, pbkdf2 } from "./password.js";
 
 /** @typedef {import("./password.js").Unlock} Unlock */
@@ -32,17 +32,17 @@ export function recognises({ json, text }) {
 export async function read({ json, text }, unlock) {
   if (json === undefined) return collectLogins(itemsOfCsv(text));
   if (json.encrypted && !json.passwordProtected) throw new InputError("account-bound");
-  const { items } = json.encrypted ? decryptedJson(await decrypt(json, unlock)) : json;
-  return collectLogins(list(items).map(itemOfJson));
+  const { items, folders, collections } = json.encrypted ? decryptedJson(await decrypt(json, unlock)) : json;
+  const namesOf = groupNames([folders, collections].flat());
+  return collectLogins(list(items).map((item) => itemOfJson(item, namesOf)));
 }
 
-/** @param {any} item */
-function itemOfJson({ login, ...item }) {
+/** @param {any} item @param {ReturnType<typeof groupNames>} namesOf */
+function itemOfJson({ login, ...item }, namesOf) {
   const extras = {
     passwords: [login?.password, login?.fido2Credentials, item.passwordHistory],
     fields: item.fields,
     websites: login?.uris,
-    groups: [item.folderId, item.collectionIds],
   };
   return {
     key: login?.totp,
@@ -50,6 +50,7 @@ function itemOfJson({ login, ...item }) {
     account: login?.username,
     note: item.notes,
     pinned: item.favorite,
+    tags: [namesOf(item.folderId), namesOf(item.collectionIds)],
     extras,
   };
 }
@@ -61,8 +62,8 @@ function itemsOfCsv(text) {
     .slice(1)
     .map(([folder, favorite, , ...values]) => {
       const key = Math.max(2, values.findIndex(isUri));
-      const extras = { groups: folder, websites: values[key - 1] };
-      return { key: values[key], issuer: values.slice(0, key - 1).join(), pinned: favorite, extras };
+      const extras = { websites: values[key - 1] };
+      return { key: values[key], issuer: values.slice(0, key - 1).join(), pinned: favorite, tags: folder, extras };
     });
 }
 
@@ -72,7 +73,6 @@ function itemOfRow(row) {
     passwords: row.login_password,
     fields: row.fields,
     websites: row.login_uri,
-    groups: [row.folder, row.collections],
   };
   return {
     key: row.login_totp,
@@ -80,6 +80,7 @@ function itemOfRow(row) {
     account: row.login_username,
     note: row.notes,
     pinned: row.favorite,
+    tags: [row.folder, row.collections?.split(",")],
     extras,
   };
 }

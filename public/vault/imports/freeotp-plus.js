@@ -38,7 +38,8 @@ export function fieldsOf({ secret, ...token }) {
     digits: token.digits,
     period: token.period,
     counter: Number(token.counter) + 1,
-    extras: { groups: token.category, icons: [token.image, token.imageAlt, token.imagePath] },
+    tags: token.category,
+    extras: { icons: [token.image, token.imageAlt, token.imagePath] },
   };
 }
 

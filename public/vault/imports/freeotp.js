@@ -3,12 +3,13 @@
  * Files of FreeOTP for Android (github.com/freeotp/freeotp-android): `tokens.xml` of version 1, and the encrypted
  * `externalBackup.xml` of version 2, which despite its name is a serialised Java map. The values of both are JSON.
  */
+import { MAX_ENTRIES } from "../contents.js";
 import { InputError } from "../error.js";
 import { unescapeXml } from "./encodings.js";
 import { jsonOf } from "./file.js";
 import { fieldsOf } from "./freeotp-plus.js";
 import { isJavaMap, readJavaMap } from "./java-map.js";
-import { MAX_ENTRIES, collect } from "./outcome.js";
+import { collect } from "./outcome.js";
 import { openGcm, pbkdf2 } from "./password.js";
 
 /** @typedef {import("./password.js").Unlock} Unlock */

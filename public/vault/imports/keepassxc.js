@@ -18,11 +18,10 @@ export function recognises({ json, text }) {
 /** @param {import("./file.js").Content} file */
 export function read({ text }) {
   const items = rowsOf(text).map(({ Group = "", ...row }) => {
-    // Every entry is below the root group, and 0 is the default icon.
+    // The default icon has the number 0.
     const extras = {
       passwords: row.Password,
       websites: row.URL,
-      groups: [Group.includes("/"), row.Tags],
       icons: Number(row.Icon),
     };
     return unlessTrashed(RECYCLE_BIN.test(Group), {
@@ -30,6 +29,8 @@ export function read({ text }) {
       issuer: row.Title,
       account: row.Username,
       note: row.Notes,
+      // Every entry is below the root group, so that one is left out.
+      tags: [Group.split("/").slice(1).join("/"), row.Tags?.split(/[,;]/u)],
       extras,
     });
   });

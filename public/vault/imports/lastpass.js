@@ -1,8 +1,11 @@
 // @ts-check
 /** Exports of LastPass Authenticator: JSON with `accounts`, all of which are TOTP. */
-import { collect, list } from "./outcome.js";
+import { collect, groupNames, list } from "./outcome.js";
 
 export const name = "LastPass Authenticator";
+
+/** The app has the folders 0, "Other Accounts", and 1, "Favorites". They would make useless tags. */
+const LAST_BUILT_IN_FOLDER = 1;
 
 /** @param {import("./file.js").Content} file */
 export function recognises({ json }) {
@@ -11,10 +14,11 @@ export function recognises({ json }) {
 
 /** @param {import("./file.js").Content} file */
 export function read({ json }) {
+  const namesOf = groupNames(json.folders);
   return collect(
     list(json.accounts),
     ({ issuerName, userName, secret, algorithm, digits, timeStep, isFavorite, folderData }) => {
-      const extras = { groups: folderData?.folderId };
+      const tags = folderData?.folderId > LAST_BUILT_IN_FOLDER ? namesOf(folderData.folderId) : [];
       return {
         issuer: issuerName,
         account: userName,
@@ -23,7 +27,7 @@ export function read({ json }) {
         digits,
         period: timeStep,
         pinned: isFavorite,
-        extras,
+        tags,
       };
     },
   );

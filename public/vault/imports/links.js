@@ -1,12 +1,14 @@
 // @ts-check
 /**
  * Lists with one `otpauth:` URI per line, as many apps export them. Empty lines and those that start with `#` are
- * skipped. A link of Google Authenticator's export is replaced by its entries.
+ * skipped. A link of Google Authenticator's export is replaced by its entries. Our own encrypted export also has
+ * a line for each share of a quorum.
  */
+import { MAX_ENTRIES } from "../contents.js";
 import { InputError } from "../error.js";
 import { parseExport } from "../migration.js";
-import { displayOf, fieldsOf, isMigration, isUri } from "../otpauth.js";
-import { MAX_ENTRIES, collect } from "./outcome.js";
+import { displayOf, fieldsOf, fieldsOfShare, isMigration, isUri } from "../otpauth.js";
+import { collect } from "./outcome.js";
 
 /**
  * @typedef {import("../migration.js").Part} Part
@@ -30,7 +32,8 @@ export function recognises({ text }) {
   const lines = linesOf(text).map((line) => line.text);
   const isShared = (/** @type {string} */ line) =>
     isUri(line) ? TEXT_AFTER_KEY.test(line) : line.includes("otpauth:");
-  return isUri(lines[0] ?? "") && !lines.some(isShared);
+  const [first = ""] = lines;
+  return (isUri(first) || fieldsOfShare(first) !== null) && !lines.some(isShared);
 }
 
 /** @param {{ text: string }} file */
@@ -80,7 +83,7 @@ export function readLinks(links, adapt = (fields) => fields) {
 
 /** @param {Link} link @returns {import("./outcome.js").Candidate} */
 function namedFields({ text, names, defaults }) {
-  const fields = fieldsOf(text);
+  const fields = fieldsOfShare(text) ?? fieldsOf(text);
   const issuer = names?.issuer || fields.issuer || defaults?.issuer;
   const account = names?.account || fields.account || defaults?.account;
   return { ...fields, issuer, account, extras: extrasOf(fields) };
@@ -89,7 +92,7 @@ function namedFields({ text, names, defaults }) {
 /** @param {Fields & { codedisplay?: string, image?: string }} parameters */
 function extrasOf({ codedisplay, image }) {
   const display = displayOf(codedisplay);
-  return { "damaged-note": display === null, groups: display?.tags, icons: [image, display?.iconID] };
+  return { "damaged-note": display === null, icons: [image, display?.iconID] };
 }
 
 /** @param {Item} item */

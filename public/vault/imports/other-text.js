@@ -1,10 +1,10 @@
 // @ts-check
 /** Any other text with `otpauth:` links, such as CSV, JSON, XML or notes. Only the links and their names are read. */
+import { MAX_ENTRIES } from "../contents.js";
 import { InputError } from "../error.js";
 import { headOf, tableOf } from "./csv.js";
 import { findLinks } from "./find-links.js";
 import { readLinks } from "./links.js";
-import { MAX_ENTRIES } from "./outcome.js";
 
 /**
  * @typedef {import("./file.js").Content} Content

@@ -1,7 +1,8 @@
 // @ts-check
 /** The import result: valid entries, the name and reason for each rejected one, and the data that is left out. */
+import { MAX_ENTRIES } from "../contents.js";
 import { InputError } from "../error.js";
-import { annotations, check } from "../otp.js";
+import { annotations, checkItem } from "../otp.js";
 import { fieldsOf, isUri } from "../otpauth.js";
 
 /**
@@ -11,19 +12,16 @@ import { fieldsOf, isUri } from "../otpauth.js";
  * fields are valid
  * @typedef {{ kind: string, name: string }} Omission `kind`: a key of `Extras`, or `no-key` for a whole item; `name`: that
  * of the entry, which may be empty
- * @typedef {import("../otp.js").Otp} Otp
+ * @typedef {import("../otp.js").Item} Item
  * @typedef {{ name: string, place: number, code: string }} Refusal `name`: may be empty; `place`: the number of the
  * entry or line, from 1; `code`: an InputError's
- * @typedef {{ otps: Otp[], refusals: Refusal[], omissions: Omission[], parts?: Parts | null, isLinksOnly?: boolean }} Outcome
+ * @typedef {{ items: Item[], refusals: Refusal[], omissions: Omission[], parts?: Parts | null, isLinksOnly?: boolean }} Outcome
  * `isLinksOnly`: the format is unknown, so the file may have more keys than those in its links
  * @typedef {{ read: number, all: number }} Parts progress of a multi-part export
  */
 
-/** The maximum number of entries in a vault. */
-export const MAX_ENTRIES = 1000;
-
 /** The kinds of data that an entry can have in an export, but not in a vault. */
-const EXTRAS = /** @type {const} */ (["damaged-note", "passwords", "fields", "websites", "groups", "icons"]);
+const EXTRAS = /** @type {const} */ (["damaged-note", "passwords", "fields", "websites", "icons"]);
 
 /** The maximum length of the name of a refused entry, in characters. */
 const MAX_NAME = 80;
@@ -39,7 +37,7 @@ const MAX_NAME = 80;
 export function collect(items, toFields, placeOf = (_, index) => index + 1) {
   if (items.length > MAX_ENTRIES) throw new InputError("too-many");
   /** @type {Outcome} */
-  const outcome = { otps: [], refusals: [], omissions: [] };
+  const outcome = { items: [], refusals: [], omissions: [] };
   for (const [index, item] of items.entries()) {
     /** @type {Fields} */
     let fields = {};
@@ -47,7 +45,7 @@ export function collect(items, toFields, placeOf = (_, index) => index + 1) {
       const candidate = toFields(item);
       fields = withoutObjects(candidate);
       if (candidate.error instanceof InputError) throw candidate.error;
-      outcome.otps.push(check(fields));
+      outcome.items.push(checkItem({ ...fields, tags: candidate.tags }));
       outcome.omissions.push(...kindsOf(candidate.extras).map((kind) => ({ kind, name: nameOf(fields) })));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -111,6 +109,18 @@ export function unlessTrashed(isTrashed, fields) {
 export function list(value) {
   if (!Array.isArray(value)) throw new InputError("damaged");
   return value.map(Object);
+}
+
+/**
+ * Returns a function that looks up the names of groups by their ids, for an export that lists its groups separately.
+ * @param {unknown} groups
+ * @param {string} idMember
+ * @param {string} nameMember
+ * @returns {(ids: unknown) => unknown[]} takes one id or an array of them
+ */
+export function groupNames(groups, idMember = "id", nameMember = "name") {
+  const names = new Map(list(Array.isArray(groups) ? groups : []).map((group) => [group[idMember], group[nameMember]]));
+  return (ids) => [ids].flat().map((id) => (id ? names.get(id) : null));
 }
 
 /** Drops values that no field can have, so that they count as missing. @param {Fields} fields @returns {Fields} */

@@ -16,8 +16,9 @@ export const formats = [
 
 /** @param {Row} row */
 function onePassword(row) {
-  const extras = { passwords: row.Password, websites: row.Url, groups: row.Tags };
-  const fields = { issuer: row.Title, account: row.Username, note: row.Notes, pinned: row.Favorite, extras };
+  const extras = { passwords: row.Password, websites: row.Url };
+  const tags = row.Tags?.split(/[,;]/u);
+  const fields = { issuer: row.Title, account: row.Username, note: row.Notes, pinned: row.Favorite, tags, extras };
   return unlessTrashed(row.Archived?.toLowerCase() === "true", fields);
 }
 
@@ -33,21 +34,20 @@ function dashlane(row) {
     passwords: row.password,
     fields: [row.username2, row.username3],
     websites: row.url,
-    groups: row.category,
   };
-  return { issuer: row.title, account: row.username, note: row.note, extras };
+  return { issuer: row.title, account: row.username, note: row.note, tags: row.category, extras };
 }
 
 /** @param {Row} row */
 function lastPass(row) {
-  const extras = { passwords: row.password, websites: row.url, groups: row.grouping };
-  return { issuer: row.name, account: row.username, note: row.extra, pinned: row.fav, extras };
+  const extras = { passwords: row.password, websites: row.url };
+  return { issuer: row.name, account: row.username, note: row.extra, pinned: row.fav, tags: row.grouping, extras };
 }
 
 /** @param {Row} row */
 function protonPass(row) {
-  const extras = { passwords: row.password, fields: row.username && row.email, websites: row.url, groups: row.vault };
-  return { issuer: row.name, account: row.username || row.email, note: row.note, extras };
+  const extras = { passwords: row.password, fields: row.username && row.email, websites: row.url };
+  return { issuer: row.name, account: row.username || row.email, note: row.note, tags: row.vault, extras };
 }
 
 /**

@@ -3,7 +3,7 @@
  * Backups of Stratum, formerly Authenticator Pro (github.com/stratumauth/app, `doc/BACKUP_FORMAT.md`): JSON, or the
  * same encrypted in one of two ways, which the first bytes tell apart.
  */
-import { collect, list } from "./outcome.js";
+import { collect, groupNames, list } from "./outcome.js";
 import { argon2id, decryptedJson, openCbc, openGcm, pbkdf2 } from "./password.js";
 
 /** @typedef {import("./password.js").Unlock} Unlock */
@@ -28,7 +28,14 @@ export function recognises({ json, text }) {
 export async function read({ bytes, json, text }, unlock) {
   const decrypt = text.startsWith(CURRENT) ? current : legacy;
   const backup = json ?? decryptedJson(await decrypt(bytes.slice(CURRENT.length), unlock));
-  const grouped = new Set(list(backup.AuthenticatorCategories ?? []).map((link) => link.AuthenticatorSecret));
+  const namesOf = groupNames(backup.Categories, "Id", "Name");
+  /** @type {Map<unknown, unknown[]>} */
+  const tagsBySecret = new Map();
+  for (const { AuthenticatorSecret: secret, CategoryId } of list(backup.AuthenticatorCategories ?? [])) {
+    if (!tagsBySecret.has(secret)) tagsBySecret.set(secret, []);
+    tagsBySecret.get(secret)?.push(namesOf(CategoryId));
+  }
+
   return collect(list(backup.Authenticators), (entry) => ({
     type: TYPES[entry.Type] ?? "unknown",
     issuer: entry.Issuer,
@@ -38,7 +45,8 @@ export async function read({ bytes, json, text }, unlock) {
     digits: entry.Digits,
     period: entry.Period,
     counter: entry.Counter,
-    extras: { groups: grouped.has(entry.Secret), icons: entry.Icon },
+    tags: tagsBySecret.get(entry.Secret),
+    extras: { icons: entry.Icon },
   }));
 }
 

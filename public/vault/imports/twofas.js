@@ -2,7 +2,7 @@
 /** Exports of 2FAS (github.com/twofas): JSON with `services`, or with `servicesEncrypted`. */
 import { InputError } from "../error.js";
 import { fromBase64 } from "./encodings.js";
-import { collect, list } from "./outcome.js";
+import { collect, groupNames, list } from "./outcome.js";
 import { decryptedJson, openGcm, pbkdf2 } from "./password.js";
 
 /** @typedef {import("./password.js").Unlock} Unlock */
@@ -19,13 +19,15 @@ export function recognises({ json }) {
 /** @param {import("./file.js").Content} file @param {Unlock} [unlock] */
 export async function read({ json }, unlock) {
   const services = json.servicesEncrypted ? await decrypt(json.servicesEncrypted, unlock) : json.services;
+  const namesOf = groupNames(json.groups);
   return collect(list(services), ({ name: service, secret, otp, groupId, icon }) => ({
     ...otp,
     type: otp?.tokenType,
     issuer: service || otp?.issuer,
     account: otp?.account ?? otp?.label,
     secret,
-    extras: { groups: groupId, icons: icon },
+    tags: namesOf(groupId),
+    extras: { icons: icon },
   }));
 }
 

@@ -52,6 +52,9 @@ export function detach() {
   running = null;
 }
 
+/** Waits for the end of the action in progress, after which another can run. */
+export const waitForRunning = async () => running;
+
 /** Waits for the end of the action that was last detached. */
 export const waitForDetached = () => detached;
 
@@ -69,6 +72,8 @@ async function perform(fn) {
 export function showError(error) {
   if (error instanceof InputError && error.code === "closed") return clearMessages();
   if (error instanceof InputError && error.code === "step-up") return notify("step-up", {}, { name: "step-up" });
+  if (error instanceof ApiError && error.kind === "account-required")
+    return notify(error.kind, {}, { name: "sign-in" });
   if (error instanceof InputError) return notify(messageKey(error.code), error.slots);
   if (error instanceof Conflict) return notify("conflict");
   if (error instanceof ApiError)

@@ -1,34 +1,23 @@
 // @ts-check
-/** The dialog for a new entry. Its key is typed, pasted, or read from a picture or with the camera. */
+/** The dialog for a new entry. Its key or share is typed, pasted, or read from a picture or with the camera. */
 import { InputError } from "../error.js";
 import { annotate } from "../merge.js";
 import { isMigration, isUri, parse } from "../otpauth.js";
-import * as transfer from "./transfer.js";
-import * as fields from "./fields.js";
 import { dialog, input, onPress } from "./dom.js";
 import { erase } from "./erase.js";
+import * as fields from "./fields.js";
+import * as importing from "./import-entries.js";
 import { clearMessages, notify } from "./messages.js";
+import { accepted, textIn } from "./picture.js";
+import { withVault } from "./session.js";
 
-/** @typedef {import("../otpauth.js").Otp} Otp */
+/** @typedef {import("../otp.js").Item} Item */
 
 /** The public test key of RFC 6238 Appendix B. */
 const SAMPLE = "otpauth://totp/Example:ada@example.org?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=Example";
 
-/** @param {(act: () => unknown) => Promise<void>} run */
-export function start(run) {
-  fields.watch("add");
-  onPress("scan-key", () => run(scan));
-  onPress("sample-key", () => {
-    fill(parse(SAMPLE));
-    input("add-key").focus();
-  });
-  // Reacts to `change` instead of `input`, so that the text is complete.
-  input("add-key").addEventListener("change", () => onKeyChange(run));
-  input("add-picture").addEventListener("change", () => {
-    const [picture] = input("add-picture").files ?? [];
-    if (picture) void run(() => readImage(picture));
-  });
-}
+/** A setup key has no dollar sign, and every share of a quorum has two. @param {string} text */
+const isMeantAsShare = (text) => !isUri(text) && /[$\uff04\ufe69]/u.test(text);
 
 export function open() {
   if (dialog("add").open) return;
@@ -37,33 +26,39 @@ export function open() {
   input("add-key").focus();
 }
 
-/**
- * If the key's field contains a complete link, its other values are filled in as well.
- * @param {(act: () => unknown) => Promise<void>} run
- */
-function onKeyChange(run) {
+/** If the key's field contains a complete link or share, its other values are filled in as well. */
+async function onKeyChange() {
   const key = input("add-key").value;
-  if (isMigration(key)) void run(() => importAll(key));
-  else if (isUri(key)) {
-    try {
-      fill(parse(key));
-    } catch {
-      // The error is reported when the form is submitted.
-    }
-  }
+  if (isMigration(key)) return withVault(() => importAll(key));
+  if (!isUri(key) && !isMeantAsShare(key)) return fields.useCodeSettings("add");
+
+  // An error is reported when the form is submitted.
+  const item = await readKey(key).catch(() => null);
+  if (item && input("add-key").value === key) fill(item);
 }
 
-/** Returns the typed entry. */
-export function readForm() {
+/** Reads a link or a share. @param {string} text @returns {Promise<Item>} */
+async function readKey(text) {
+  if (isUri(text)) return parse(text);
+
+  const { read } = await import("../../quorum/share.js");
+  const share = await read(text);
+  if (!share) throw new InputError("share");
+  const [issuer, account] = [input("add-issuer").value || share.purpose, input("add-account").value];
+  return { type: "share", issuer, account, secret: share.line };
+}
+
+/** Returns the typed entry. @returns {Promise<Item>} */
+export async function readForm() {
   const key = input("add-key").value.trim();
   if (key === "") throw new InputError("missing");
-  return isUri(key) ? withTypedAnnotations(parse(key)) : fields.read("add", key);
+  return isUri(key) || isMeantAsShare(key) ? withTypedAnnotations(await readKey(key)) : fields.read("add", key);
 }
 
-/** Adds the form's note and pin to those of a link. @param {Otp} otp */
-const withTypedAnnotations = (otp) => annotate(otp, fields.readAnnotations("add"));
+/** Adds the form's note, pin and tags to those of a link. @param {Item} item */
+const withTypedAnnotations = (item) => annotate(item, fields.readAnnotations("add"));
 
-export const isForOpen2fa = () => input("add-old").checked;
+export const isForOpen2fa = () => input("add-old").checked && !input("add-old").closest("[hidden]");
 
 export function clear() {
   erase(input("add-key"));
@@ -75,36 +70,48 @@ export function clear() {
 /** @param {Blob} picture */
 export async function readImage(picture) {
   open();
-  const { linkIn } = await import("./picture.js");
-  await readLink(await linkIn(picture));
+  await readCode(await textIn(picture));
 }
 
 /** Reads the QR code that the camera sees. */
 async function scan() {
-  const [camera, { linkOf }] = await Promise.all([import("./camera.js"), import("./picture.js")]);
+  const camera = await import("./camera.js");
   const text = await camera.scan();
-  if (text !== null) await readLink(linkOf(text));
+  if (text !== null) await readCode(accepted(text));
 }
 
-/** @param {string | null} link */
-async function readLink(link) {
-  if (link === null) return;
-  if (isMigration(link)) return importAll(link);
-  fill(parse(link));
-  notify("read");
+/** @param {string | null} text */
+async function readCode(text) {
+  if (text === null) return;
+  if (isMigration(text)) return importAll(text);
+  const item = await readKey(text);
+  fill(item);
+  notify(item.type === "share" ? "read-share" : "read");
   input("add-key").focus();
 }
 
-/** @param {Otp} otp */
-function fill(otp) {
-  input("add-key").value = otp.secret;
-  fields.fill("add", withTypedAnnotations(otp));
+/** @param {Item} item */
+function fill(item) {
+  input("add-key").value = item.secret;
+  fields.fill("add", withTypedAnnotations(item));
 }
 
 /** Opens the import dialog for an export of Google Authenticator. @param {string} link */
 async function importAll(link) {
   clear();
-  transfer.open();
-  const { readLinks } = await import("./import-entries.js");
-  await readLinks([link]);
+  importing.open();
+  await importing.readLinks([link]);
 }
+
+fields.watch("add");
+onPress("scan-key", () => withVault(scan));
+onPress("sample-key", () => {
+  fill(parse(SAMPLE));
+  input("add-key").focus();
+});
+// Reacts to `change` instead of `input`, so that the text is complete.
+input("add-key").addEventListener("change", onKeyChange);
+input("add-picture").addEventListener("change", () => {
+  const [picture] = input("add-picture").files ?? [];
+  if (picture) void withVault(() => readImage(picture));
+});

@@ -1,5 +1,6 @@
 // @ts-check
 /** Finds elements of the page. Throws if one is missing, because then the page and its script do not match. */
+import { InputError } from "../error.js";
 
 /**
  * @template {Element} T
@@ -23,25 +24,47 @@ export const select = (id) => query(HTMLSelectElement, `#${id}`);
 /** @param {string} name @returns {HTMLDialogElement} */
 export const dialog = (name) => query(HTMLDialogElement, `dialog[data-dialog="${name}"]`);
 
-/**
- * Shows a dialog until one of its buttons is pressed.
- * @param {string} name
- * @returns {Promise<string>} the name of the button, or "" if the dialog was dismissed
- */
-export function ask(name) {
-  const el = dialog(name);
+/** Returns a copy of a template's content. @param {string} selector */
+export function copyOf(selector) {
+  return /** @type {DocumentFragment} */ (query(HTMLTemplateElement, selector).content.cloneNode(true));
+}
+
+/** Waits until a dialog closes, and returns its `returnValue`. @param {HTMLDialogElement} el @returns {Promise<string>} */
+export function closed(el) {
   el.returnValue = "";
-  for (const button of el.querySelectorAll("button")) button.onclick = () => el.close(button.dataset.press);
-  el.showModal();
   return new Promise((resolve) => el.addEventListener("close", () => resolve(el.returnValue), { once: true }));
+}
+
+/**
+ * Of the elements that have an attribute, shows those with the word `shown` in its value, and hides the others.
+ * @param {ParentNode} root
+ * @param {string} attribute
+ * @param {string} shown
+ */
+export function showOnly(root, attribute, shown) {
+  for (const el of root.querySelectorAll(`[${attribute}]`))
+    el.toggleAttribute("hidden", !el.matches(`[${attribute}~="${shown}"]`));
 }
 
 /** @param {string} stage the only one to show, from its top */
 export function show(stage) {
-  for (const el of document.querySelectorAll("[data-stage]"))
-    el.toggleAttribute("hidden", el.getAttribute("data-stage") !== stage);
+  showOnly(document, "data-stage", stage);
   query(HTMLElement, "main").dataset.shown = stage;
   scrollTo(0, 0);
+}
+
+/** Returns a signal that aborts with InputError `closed` once a dialog is closed, which a lock also does. @param {HTMLDialogElement} el */
+export function closeSignal(el) {
+  const controller = new AbortController();
+  const abort = () => controller.abort(new InputError("closed"));
+
+  if (el.open) el.addEventListener("close", abort, { once: true });
+  else abort();
+  return controller.signal;
+}
+
+export function closeDialogs() {
+  for (const el of document.querySelectorAll("dialog")) el.close();
 }
 
 /** Returns the open dialog or, if there is none, the visible stage. */

@@ -6,18 +6,18 @@
 import * as base64url from "../base64url.js";
 import * as gcm from "../gcm.js";
 import { dialog, query } from "./dom.js";
+import * as edit from "./edit.js";
 import { notify } from "./messages.js";
 import { session } from "./storage.js";
 
 /**
  * @typedef {import("../vault.js").Entry} Entry
  * @typedef {import("../vault.js").Vault} Vault
- * @typedef {import("./dialog.js").EntryDialog} EntryDialog
  * @typedef {{ name: string, values: Record<string, string | boolean>, entry: Entry | null, isNoteUnlocked: boolean, hadFile: boolean }} Draft
  *   `name` is that of the dialog, and `values` has its fields by id
  */
 
-const DIALOGS = ["add", "entry", "carry"];
+const DIALOGS = ["add", "entry", "import"];
 const FIELDS = 'input[id]:not([type=file], [id$="password"]), select, textarea';
 const AAD = new TextEncoder().encode("postern vault draft");
 
@@ -25,27 +25,25 @@ const AAD = new TextEncoder().encode("postern vault draft");
 let drafts = session.read("drafts") ?? [];
 let saving = Promise.resolve();
 
-/** Reads the open dialog at once, and returns whether there is one. @param {Vault} vault @param {EntryDialog} editor */
-export function save(vault, editor) {
+/** Reads the open dialog at once, and returns whether there is one. @param {Vault} vault */
+export function save(vault) {
   const name = DIALOGS.find((name) => dialog(name).open);
   if (!name) return false;
 
   // The vault must lock even if this fails.
-  saving = encrypt(vault, name, editor).then((sealed) => store([...drafts, sealed]), reportError);
+  saving = encrypt(vault, name).then((sealed) => store([...drafts, sealed]), reportError);
   return true;
 }
 
-/** @param {Vault} vault @param {string} name @param {EntryDialog} editor */
-async function encrypt({ identity }, name, { entry, isNoteUnlocked }) {
+/** @param {Vault} vault @param {string} name */
+async function encrypt({ identity }, name) {
+  const { entry, isNoteUnlocked } = edit;
   const values = fieldsOf(name).map((field) => [field.id, field.type === "checkbox" ? field.checked : field.value]);
-  const hadFile = query(HTMLElement, "[data-links]").hidden;
+  const hadFile = query(HTMLElement, '[data-step="choose"]').hidden;
   const draft = { name, values: Object.fromEntries(values), entry, isNoteUnlocked, hadFile };
 
   return base64url.encode(await gcm.seal(identity.own.key, new TextEncoder().encode(JSON.stringify(draft)), AAD));
 }
-
-/** @param {Vault} vault */
-export const exists = async (vault) => (await find(vault)) !== null;
 
 /** Removes the vault's draft, and returns it. @param {Vault} vault @returns {Promise<Draft | null>} */
 export async function take(vault) {
@@ -56,10 +54,10 @@ export async function take(vault) {
   return JSON.parse(new TextDecoder().decode(found.plain));
 }
 
-/** Opens the dialog as it was. @param {Draft} draft @param {Vault} vault @param {EntryDialog} editor */
-export function restore({ name, values, entry, isNoteUnlocked, hadFile }, vault, editor) {
+/** Opens the dialog as it was. @param {Draft} draft @param {Vault} vault */
+export function restore({ name, values, entry, isNoteUnlocked, hadFile }, vault) {
   // The edit stays based on the earlier revision, so that a change by another device is reported as a conflict.
-  if (entry) editor.open({ ...entry, key: currentKey(vault, entry) }, { isNoteUnlocked });
+  if (entry) edit.open({ ...entry, key: currentKey(vault, entry) }, isNoteUnlocked);
   else dialog(name).showModal();
 
   for (const field of fieldsOf(name)) {
@@ -73,7 +71,7 @@ export function restore({ name, values, entry, isNoteUnlocked, hadFile }, vault,
 
 /** Entries get new keys each time the vault is opened. @param {Vault} vault @param {Entry} entry */
 function currentKey({ entries }, { id, blob }) {
-  return entries.find((entry) => (id ? entry.id === id && entry.otp : entry.blob === blob))?.key ?? "deleted";
+  return entries.find((entry) => (id ? entry.id === id && entry.item : entry.blob === blob))?.key ?? "deleted";
 }
 
 /** @param {string} name */

@@ -1,10 +1,8 @@
 // @ts-check
 /** The fields of an entry, in the form that adds one (`add-…`) and in the form that edits one (`edit-…`). */
-import { check } from "../otpauth.js";
-import { input, query, select } from "./dom.js";
+import { SHARE, checkItem } from "../otp.js";
+import { input, query, select, showOnly } from "./dom.js";
 import { erase } from "./erase.js";
-
-/** @typedef {import("../otpauth.js").Otp} Otp */
 
 const DEFAULTS = {
   type: "totp",
@@ -17,20 +15,25 @@ const DEFAULTS = {
   counter: 0,
   note: "",
   pinned: false,
+  tags: /** @type {string[]} */ ([]),
 };
 
 /** @param {string} form */
 export const noteField = (form) => query(HTMLTextAreaElement, `#${form}-note`);
 
 /**
- * Shows only the settings that the type has.
+ * Shows only the settings that the type has. A share of a quorum is not among the options, so it selects none.
  * @param {string} form
  */
 function syncType(form) {
   const type = select(`${form}-type`);
-  for (const el of type.form?.querySelectorAll("[data-of-type]") ?? []) {
-    el.toggleAttribute("hidden", !el.matches(`[data-of-type~="${type.value}"]`));
-  }
+  if (type.form) showOnly(type.form, "data-of-type", type.value || "share");
+}
+
+/** Shows the settings of a code again, after a share was replaced by a key. @param {string} form */
+export function useCodeSettings(form) {
+  select(`${form}-type`).value ||= DEFAULTS.type;
+  syncType(form);
 }
 
 /** @param {string} form */
@@ -52,31 +55,33 @@ export function fill(form, otp) {
   for (const name of /** @type {const} */ (["type", "algorithm", "digits"]))
     select(`${form}-${name}`).value = String(all[name]);
   noteField(form).value = all.note;
+  input(`${form}-tags`).value = all.tags.join(", ");
   input(`${form}-pinned`).checked = all.pinned;
   syncType(form);
 }
 
 /** @param {string} form */
 export function clear(form) {
-  for (const field of [input(`${form}-issuer`), input(`${form}-account`), noteField(form)]) erase(field);
+  for (const field of [input(`${form}-issuer`), input(`${form}-account`), input(`${form}-tags`), noteField(form)])
+    erase(field);
   fill(form, {});
 }
 
 /** @param {string} form */
 export function readAnnotations(form) {
-  return { note: noteField(form).value, pinned: input(`${form}-pinned`).checked };
+  const tags = input(`${form}-tags`).value.split(",");
+  return { note: noteField(form).value, pinned: input(`${form}-pinned`).checked, tags };
 }
 
 /**
  * @param {string} form
  * @param {string} secret
- * @returns {Otp}
  */
 export function read(form, secret) {
   const text = (/** @type {string} */ name) => input(`${form}-${name}`).value;
   const chosen = (/** @type {string} */ name) => select(`${form}-${name}`).value;
-  return check({
-    type: chosen("type"),
+  return checkItem({
+    type: SHARE.test(secret) ? "share" : chosen("type"),
     issuer: text("issuer"),
     account: text("account"),
     secret,

@@ -1,18 +1,18 @@
 // @ts-check
 /**
- * The import of the dialog: reads files, pictures and pasted links, asks for the password of an encrypted file, and
- * keeps what it found until it is imported. Loaded on demand.
+ * The dialog that imports entries. It reads files, pictures and pasted links, asks for the password of an encrypted
+ * file, and keeps what it found until it is imported. The readers of the formats load on demand.
  */
 import { InputError } from "../error.js";
 import { contentOf, contentOfText } from "../imports/file.js";
 import { nameOf } from "../imports/outcome.js";
 import { planMerge } from "../merge.js";
-import { closeSignal, currentEntries, emptyLinks, isOpen } from "./transfer.js";
-import { hideFound, showFound } from "./preview.js";
-import { dialog, input, query } from "./dom.js";
+import { closeDialogs, closeSignal, dialog, input, onPress, query, showOnly } from "./dom.js";
 import { erase } from "./erase.js";
-import { kindOfFile, linkIn } from "./picture.js";
-import { notify } from "./messages.js";
+import { clearMessages, notify, text } from "./messages.js";
+import { kindOfFile, textIn } from "./picture.js";
+import { hideFound, showFound } from "./preview.js";
+import { vault, withVault } from "./session.js";
 
 /**
  * @typedef {import("../imports/file.js").Content} Content
@@ -22,6 +22,7 @@ import { notify } from "./messages.js";
 /** The maximum size of a file in bytes. Backups with icons can have some megabytes. */
 const MAX_BYTES = 16 << 20;
 
+const modal = dialog("import");
 const lines = () => query(HTMLTextAreaElement, "#lines");
 const progress = () => query(HTMLProgressElement, "[data-decrypting]");
 
@@ -32,11 +33,29 @@ let locked = null;
 /** Parsed entries awaiting import. @type {Outcome | null} */
 let parsed = null;
 
-dialog("carry").addEventListener("close", () => {
+export const isOpen = () => modal.open;
+
+/** Opens this dialog instead of others. */
+export function open() {
+  if (isOpen()) return;
+  closeDialogs();
+  clearMessages();
+  modal.showModal();
+}
+
+/** Shows the chosen file in place of the fields, or the fields again. @param {string | null} fileName */
+function showFile(fileName) {
+  erase(lines());
+  input("file").value = "";
+  query(HTMLElement, "[data-file-name]").textContent = fileName;
+  showOnly(modal, "data-step", fileName === null ? "choose" : "chosen");
+}
+
+function startAgain() {
   reset();
   links.clear();
-});
-lines().addEventListener("input", reset);
+  showFile(null);
+}
 
 /** Resets the import. */
 function reset() {
@@ -54,15 +73,17 @@ export async function readFiles(files) {
   const [file, ...others] = files;
   if (!file) return;
   if (others.length > 0) return notify("several-files");
-  await readInstead(contentOf(new Uint8Array(await file.arrayBuffer())));
+  await readInstead(contentOf(new Uint8Array(await file.arrayBuffer())), file.name);
 }
 
-/** Reads a file, replacing the pending import. @param {Content} file */
-async function readInstead(file) {
+/** Reads a file, replacing the pending import. @param {Content} file @param {string} fileName */
+async function readInstead(file, fileName) {
   reset();
-  emptyLinks(true);
+  showFile(null);
   await read(file);
-  emptyLinks(!parsed && !locked);
+  // The other parts of an export need the fields.
+  if ((parsed && !parsed.parts) || locked) showFile(fileName);
+  if (locked) input("file-password").focus();
   announce();
 }
 
@@ -70,7 +91,7 @@ async function readInstead(file) {
 async function readPictures(pictures) {
   const read = [];
   for (const picture of pictures) {
-    const link = await linkIn(picture);
+    const link = await textIn(picture);
     if (link === null) return;
     read.push(link);
   }
@@ -81,19 +102,19 @@ async function readPictures(pictures) {
 export async function readLinks(read) {
   if (!parsed?.parts) links.clear();
   for (const link of read) links.add(link);
-  await readInstead(contentOfText([...links].join("\n")));
+  await readInstead(contentOfText([...links].join("\n")), text("qr-codes"));
 }
 
 /**
  * Does the next step of the import: decrypts the file or reads the pasted links.
- * @returns {Promise<import("../otp.js").Otp[] | null>} `null` if review is needed
+ * @returns {Promise<import("../otp.js").Item[] | null>} `null` if review is needed
  */
 export async function next() {
   const isSeen = parsed !== null;
   if (locked) await decrypt(locked);
   else if (!parsed && lines().value.trim() !== "") await read(contentOfText(lines().value));
   if (!isOpen()) return null;
-  if (parsed && parsed.otps.length > 0 && (isSeen || !needsReview(parsed))) return parsed.otps;
+  if (parsed && parsed.items.length > 0 && (isSeen || !needsReview(parsed))) return parsed.items;
   if (!parsed && !locked) notify("no-lines");
   else announce();
   return null;
@@ -108,12 +129,11 @@ function needsReview({ refusals, omissions, parts, isLinksOnly }) {
 function announce() {
   if (!parsed) return;
   if (parsed.parts) notify("parts", parsed.parts);
-  else if (parsed.otps.length === 0) notify(parsed.refusals.length > 0 ? "all-refused" : "no-lines");
-  else if (parsed.refusals.length > 0) notify("some-refused");
-  else notify(parsed.omissions.length > 0 ? "some-omitted" : "read");
+  else if (parsed.items.length === 0) notify(parsed.refusals.length > 0 ? "all-refused" : "no-lines");
+  else clearMessages();
   // The preview is directly above the button.
-  if (parsed.otps.length > 0) query(HTMLElement, "#import-entries").focus();
-  if (needsReview(parsed)) query(HTMLElement, "[data-found]").scrollIntoView();
+  if (parsed.items.length > 0) query(HTMLElement, "#import-entries").focus();
+  if (needsReview(parsed)) query(HTMLElement, "#import-preview").scrollIntoView();
 }
 
 /** @param {Content} file */
@@ -122,7 +142,7 @@ async function decrypt(file) {
   progress().hidden = false;
   progress().removeAttribute("value");
   try {
-    await read(file, { password: input("file-password").value, onProgress, signal: closeSignal() });
+    await read(file, { password: input("file-password").value, onProgress, signal: closeSignal(modal) });
   } finally {
     progress().hidden = true;
   }
@@ -137,23 +157,24 @@ function onProgress(done) {
 async function read(file, unlock) {
   const { formatOf } = await import("../imports/formats.js");
   const format = formatOf(file);
+  query(HTMLElement, "[data-app]").textContent = format.name ? text("exported-from", { app: format.name }) : "";
   try {
     const outcome = await format.read(file, unlock);
     if (!isOpen()) return;
     reset();
-    preview(format.name, outcome);
+    preview(outcome);
   } catch (error) {
     if (error instanceof InputError && error.code === "locked") askPassword(file, format.name);
     else throw error;
   }
 }
 
-/** Shows what the open vault can take of an export, and keeps that for the import. @param {string} app @param {Outcome} outcome */
-function preview(app, outcome) {
-  const { accepted, updates, losses } = planMerge(outcome.otps, currentEntries());
-  const lost = losses.map(({ kind, otp }) => ({ kind, name: nameOf(otp) }));
-  parsed = { ...outcome, otps: accepted, omissions: [...outcome.omissions, ...lost] };
-  showFound(app, parsed, updates.size);
+/** Shows what the open vault can take of an export, and keeps that for the import. @param {Outcome} outcome */
+function preview(outcome) {
+  const plan = planMerge(outcome.items, vault ? [...vault.entries, ...vault.trashed] : []);
+  const lost = plan.losses.map(({ kind, item }) => ({ kind, name: nameOf(item) }));
+  parsed = { ...outcome, items: plan.accepted, omissions: [...outcome.omissions, ...lost] };
+  showFound(parsed, plan);
 }
 
 /** @param {Content} file @param {string} app */
@@ -163,3 +184,15 @@ function askPassword(file, app) {
   notify("locked", { app });
   input("file-password").focus();
 }
+
+modal.addEventListener("close", startAgain);
+lines().addEventListener("input", reset);
+onPress("change-file", () => {
+  startAgain();
+  clearMessages();
+  input("file").focus();
+});
+input("file").addEventListener("change", () => {
+  const files = [...(input("file").files ?? [])];
+  if (files.length > 0) void withVault(() => readFiles(files));
+});

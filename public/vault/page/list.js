@@ -4,15 +4,16 @@
  * the page scrolls towards them, so that a large vault opens and filters quickly.
  */
 import { fold, search } from "../../search/match.js";
+import { step } from "../code.js";
 import { query } from "./dom.js";
-import { Row } from "./row.js";
-import { interpolate } from "./messages.js";
+import { text } from "./messages.js";
+import { Row, USUAL_PERIOD, drawRing } from "./row.js";
 
 /** @typedef {import("../vault.js").Entry} Entry */
 /** @typedef {import("../vault.js").Vault} Vault */
 
-/** The number of rows that are added in one frame. */
-const BATCH = 8;
+/** The number of rows that are added in one frame. They fill the first screen of a laptop. */
+const BATCH = 14;
 
 /** How far below the screen rows are rendered. The distance is short in a search, where each keystroke replaces the rows. */
 const LOOKAHEAD = { browsing: "6000px", searching: "200px" };
@@ -25,13 +26,13 @@ const COLLATOR = new Intl.Collator(undefined, { sensitivity: "base" });
 /** @type {Record<string, (vault: Vault) => readonly Entry[]>} */
 const ORDERS = {
   issuer: ({ entries }) => entries,
-  account: ({ entries }) => [...entries].sort((a, b) => COLLATOR.compare(a.otp?.account ?? "", b.otp?.account ?? "")),
+  account: ({ entries }) => [...entries].sort((a, b) => COLLATOR.compare(a.item?.account ?? "", b.item?.account ?? "")),
   newest: ({ newestFirst }) => newestFirst,
 };
 
 /** @param {readonly Entry[]} entries */
 function pinnedFirst(entries) {
-  return [...entries.filter(({ otp }) => otp?.pinned), ...entries.filter(({ otp }) => !otp?.pinned)];
+  return [...entries.filter(({ item }) => item?.pinned), ...entries.filter(({ item }) => !item?.pinned)];
 }
 
 export class List {
@@ -49,8 +50,12 @@ export class List {
   #term = "";
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
-  #root = query(HTMLUListElement, "[data-list]");
-  #template = query(HTMLTemplateElement, "template[data-row]");
+  /** Chooses the entries that are listed while there is no search. @type {(entry: Entry) => boolean} */
+  #isListed = () => true;
+  #root = query(HTMLElement, "[data-lists]");
+  #pinned = query(HTMLUListElement, '[data-list="pinned"]');
+  #others = query(HTMLUListElement, '[data-list="others"]');
+  #countdown = query(HTMLElement, "[data-countdown]");
   #observer = new IntersectionObserver((changes) => this.#onIntersect(changes), { rootMargin: "200px 0px" });
   /** Watches the last row. @type {IntersectionObserver | undefined} */
   #endObserver;
@@ -59,7 +64,7 @@ export class List {
 
   /** @param {import("./row.js").Actions} actions @param {() => number} clock seconds since the epoch */
   constructor(actions, clock) {
-    this.acts = actions;
+    this.actions = actions;
     this.clock = clock;
   }
 
@@ -75,7 +80,9 @@ export class List {
     clearTimeout(this.#timer);
     this.#observer.disconnect();
     this.#stopWatchingEnd();
-    this.#root.replaceChildren();
+    this.#pinned.replaceChildren();
+    this.#others.replaceChildren();
+    this.#isListed = () => true;
     this.#index = [];
     this.#matches = [];
     this.#rows.clear();
@@ -89,17 +96,33 @@ export class List {
     return this.#matches[0] && this.#rowOf(this.#matches[0]);
   }
 
+  /** The elements of the rows that are in the page, in their order. */
+  get #elements() {
+    return [...this.#pinned.children, ...this.#others.children];
+  }
+
+  /** Draws the rows again, after the icons have loaded. */
+  redraw() {
+    for (const row of this.#rows.values()) row.update(row.entry);
+  }
+
+  /** Lists only some entries, such as those with a tag. A search still finds all. @param {(entry: Entry) => boolean} isListed */
+  listOnly(isListed) {
+    this.#isListed = isListed;
+    this.search("");
+  }
+
   /** Shows the vault's current entries. The focus follows a row that moves, and passes from a removed row to its neighbour. */
   refresh() {
     if (!this.#vault) return;
     const focused = document.activeElement;
-    const position = [...this.#root.children].findIndex((element) => element.contains(focused));
+    const position = this.#elements.findIndex((element) => element.contains(focused));
     const focusedKey = this.#matches[position]?.key;
 
     const entries = pinnedFirst(ORDERS[this.#order]?.(this.#vault) ?? []);
     this.#index = entries.map((entry) => ({
       entry,
-      folded: fold(`${entry.otp?.issuer ?? ""} ${entry.otp?.account ?? ""}`),
+      folded: fold([entry.item?.issuer, entry.item?.account, entry.item?.tags].join(" ")),
     }));
     const keys = new Set(entries.map(({ key }) => key));
     for (const key of this.#rows.keys()) if (!keys.has(key)) this.#rows.delete(key);
@@ -134,22 +157,32 @@ export class List {
   }
 
   #filter() {
-    this.#matches = search(this.#index, this.#term).map(({ entry }) => entry);
-    this.#root.classList.toggle("searched", this.#term !== "");
-    this.#count(this.#matches.length, this.#index.length);
+    const isSearching = this.#term !== "";
+    const all = search(this.#index, this.#term).map(({ entry }) => entry);
+    this.#matches = isSearching ? all : all.filter(this.#isListed);
+    this.#root.classList.toggle("searched", isSearching);
+    this.#describe();
+  }
+
+  /** Search results are one list, with the best match first. @param {Entry} entry */
+  #isInPinnedList(entry) {
+    return this.#term === "" && Boolean(entry.item?.pinned);
   }
 
   /** Shows as many rows as before, or more to include an entry. @param {string | undefined} key */
   #renderUpTo(key) {
     const needed = this.#matches.findIndex((entry) => entry.key === key) + 1;
-    this.#render(Math.max(BATCH, this.#root.childElementCount, needed));
+    this.#render(Math.max(BATCH, this.#elements.length, needed));
     this.#watchEnd();
   }
 
   /** Shows the rows of the first matches. @param {number} count */
   #render(count) {
     const rows = this.#matches.slice(0, count).map((entry) => this.#rowOf(entry));
-    this.#arrange(new Set(rows.map(({ element }) => element)));
+    const elementsOf = (/** @type {boolean} */ isPinned) =>
+      new Set(rows.filter(({ entry }) => this.#isInPinnedList(entry) === isPinned).map(({ element }) => element));
+    this.#arrange(this.#pinned, elementsOf(true));
+    this.#arrange(this.#others, elementsOf(false));
 
     // The observer reports new rows only after a frame, which would show them without their codes.
     this.#visible = new Set(rows.filter((row) => this.#visible.has(row)));
@@ -159,15 +192,15 @@ export class List {
   /** Adds more rows when the last one comes near the screen. */
   #watchEnd() {
     this.#stopWatchingEnd();
-    const { lastElementChild: last, childElementCount: count } = this.#root;
-    if (!last || count === this.#matches.length) return;
+    const last = this.#elements.at(-1);
+    if (!last || this.#elements.length === this.#matches.length) return;
 
     // The margin above the screen covers a jump past the last row.
     const rootMargin = `100% 0px ${this.#term === "" ? LOOKAHEAD.browsing : LOOKAHEAD.searching}`;
     this.#endObserver = new IntersectionObserver(
       (changes) => {
         if (!changes.some(({ isIntersecting }) => isIntersecting)) return;
-        this.#render(this.#root.childElementCount + BATCH);
+        this.#render(this.#elements.length + BATCH);
         this.#watchEnd();
       },
       { rootMargin },
@@ -182,41 +215,45 @@ export class List {
 
   /** @param {Entry} entry */
   #rowOf(entry) {
-    const row = this.#rows.get(entry.key) ?? new Row(this.#template, entry, this.acts);
+    const row = this.#rows.get(entry.key) ?? new Row(entry, this.actions);
     if (row.entry !== entry) row.update(entry);
     this.#rows.set(entry.key, row);
     return row;
   }
 
-  /** Moves only rows that are in the wrong place, because a moved row loses the focus. @param {Set<Element>} elements */
-  #arrange(elements) {
-    for (const element of [...this.#root.children].filter((child) => !elements.has(child))) {
+  /** Moves only rows that are in the wrong place, because a moved row loses the focus. @param {Element} list @param {Set<Element>} elements */
+  #arrange(list, elements) {
+    for (const element of [...list.children].filter((child) => !elements.has(child))) {
       this.#observer.unobserve(element);
       element.remove();
     }
 
-    let next = this.#root.firstElementChild;
+    let next = list.firstElementChild;
     for (const element of elements) {
       if (element === next) next = element.nextElementSibling;
-      else this.#observer.observe(this.#root.insertBefore(element, next));
+      else this.#observer.observe(list.insertBefore(element, next));
     }
   }
 
   /** @param {number} position */
   #focusAt(position) {
-    const row = this.#root.children[position] ?? this.#root.lastElementChild;
-    const button = row?.querySelector("button:not([hidden])") ?? document.querySelector('[data-press="show-add"]');
-    if (button instanceof HTMLElement) button.focus();
+    const row = this.#elements[position] ?? this.#elements.at(-1);
+    query(HTMLElement, row ? "[data-more]" : "#search", row).focus();
   }
 
-  /** @param {number} n @param {number} all */
-  #count(n, all) {
+  /** Updates the headings of both lists. */
+  #describe() {
+    const [n, all] = [this.#matches.length, this.#index.length];
+    const pinned = this.#matches.filter((entry) => this.#isInPinnedList(entry)).length;
+    const found = this.#term === "" ? "" : text(n === 0 ? "none-found" : "found", { n, all });
+
     query(HTMLElement, "[data-empty]").hidden = all > 0;
-    query(HTMLElement, ".card.rows").hidden = n === 0 && all > 0;
-    query(HTMLElement, "#search-hint").hidden = n === 0;
-    const when = n === all ? (all === 1 ? "one" : "all") : n === 0 ? "none" : "some";
-    const text = query(HTMLTemplateElement, `template[data-count="${when}"]`).content.textContent ?? "";
-    query(HTMLElement, "[data-counted]").textContent = all > 0 ? interpolate(text, { n, all }) : "";
+    this.#root.hidden = all === 0;
+    this.#countdown.hidden = all === 0;
+    query(HTMLElement, '[data-section="pinned"]').hidden = pinned === 0;
+    query(HTMLElement, '[data-section="others"]').hidden = pinned > 0 && pinned === n;
+    query(HTMLElement, "#others-heading").textContent = found || text(pinned > 0 ? "other-entries" : "entries");
+    query(HTMLElement, "[data-counted]").textContent = found;
   }
 
   /** @param {IntersectionObserverEntry[]} changes */
@@ -246,6 +283,9 @@ export class List {
     if (!this.#vault) return;
     void this.#tickAll([...this.#visible]);
     const seconds = this.clock();
+    const { left } = step({ period: USUAL_PERIOD }, seconds);
+    drawRing(this.#countdown, left, USUAL_PERIOD);
+    query(HTMLElement, "[data-seconds]", this.#countdown).textContent = text("seconds", { n: Math.ceil(left) });
     this.#timer = setTimeout(() => this.#tick(), 1000 * (1 - (seconds % 1)) + 5);
   }
 }

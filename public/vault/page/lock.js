@@ -30,13 +30,13 @@ const randomHalf = () => base64url.encode(crypto.getRandomValues(new Uint8Array(
 /** @param {string | null} token @param {string | null} cookieHalf */
 const keyOf = (token, cookieHalf) => new TextEncoder().encode(`${token}.${cookieHalf}`);
 
-/** Returns the secret of the vault that was open in this tab and its last use, or `null` if it has locked. */
+/** Returns what this tab has stored about the vault that was open in it, or `null` if that has locked. */
 export async function resume() {
   const usedAt = { ...now(), wall: session.read("used") ?? 0 };
   const wrapped = base64url.decode(session.read("secret") ?? "") ?? new Uint8Array();
   const secret = hasTimedOut(usedAt, now()) ? null : await unwrap(keyOf(local.read("token"), cookie.read()), wrapped);
 
-  if (secret) return { secret, usedAt };
+  if (secret) return { secret, usedAt, isEmpty: session.read("empty") === true };
   lockTab();
   return null;
 }
@@ -95,14 +95,19 @@ export async function watch(secret, { token, lastUse }, onLock) {
   watching.signal.addEventListener("abort", () => clearInterval(timer));
 }
 
+/** Notes whether the open vault is empty, so that this is no surprise after a reload. @param {boolean} isEmpty */
+export function noteEmpty(isEmpty) {
+  if (isEmpty) session.write("empty", true);
+  else session.remove("empty");
+}
+
 export function stopWatching() {
   watching.abort();
 }
 
 /** Deletes this tab's stored secret. */
 export function lockTab() {
-  session.remove("secret");
-  session.remove("used");
+  for (const name of ["secret", "used", "empty"]) session.remove(name);
 }
 
 /** Also deletes the key to the stored secrets of other tabs, which makes them lock. */

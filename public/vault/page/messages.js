@@ -1,9 +1,9 @@
 // @ts-check
 /** Shows status messages from the page's templates. */
-import { activeArea, query } from "./dom.js";
+import { activeArea, copyOf, query } from "./dom.js";
 
-/** @typedef {Record<string, string | number>} Slots the values for the names in braces */
-/** @typedef {{ name: "undo" | "start" | "step-up", then?: () => void }} Action a button or link below the text */
+/** @typedef {Record<string, string | number>} Slots the values for the names in braces; `n` selects the singular or plural */
+/** @typedef {{ name: string, then?: () => void }} Action a button or link below the text */
 
 /** How long a success message is shown, in milliseconds. */
 const SHOW_MS = 10_000;
@@ -16,6 +16,7 @@ const ALIASES = {
   digits: "setting",
   period: "setting",
   counter: "setting",
+  "long-tags": "long-note",
 };
 
 /** Returns an error's message key. @param {string} code */
@@ -43,17 +44,22 @@ export function span(secs) {
   return interpolate(forms[(long ? 2 : 0) + (n === 1 ? 0 : 1)] ?? "", { n });
 }
 
-/** @param {string} selector @returns {DocumentFragment | null} */
-function copyOf(selector) {
-  const template = document.querySelector(selector);
-  return template instanceof HTMLTemplateElement
-    ? /** @type {DocumentFragment} */ (template.content.cloneNode(true))
-    : null;
+/** Returns the selector of a template, or of its singular. @param {string} attribute @param {string} key @param {Slots} slots */
+function selectorOf(attribute, key, slots) {
+  const selectors = [...(slots.n === 1 ? [`${key}-one`] : []), key].map((name) => `template[${attribute}="${name}"]`);
+  return selectors.find((selector) => document.querySelector(selector));
 }
 
-/** Returns a text as one line. @param {string} key */
+/** Returns one of the page's texts. @param {string} key @param {Slots} [slots] */
+export function text(key, slots = {}) {
+  const { content } = query(HTMLTemplateElement, selectorOf("data-text", key, slots) ?? `[data-text="${key}"]`);
+  return interpolate(content.textContent ?? "", slots);
+}
+
+/** Returns a message as one line. @param {string} key */
 export function textOf(key) {
-  const sentences = copyOf(`template[data-when="${key}"]`)?.querySelectorAll("p") ?? [];
+  const selector = selectorOf("data-when", key, {});
+  const sentences = selector ? copyOf(selector).querySelectorAll("p") : [];
   return [...sentences].map(({ textContent }) => textContent).join(" ");
 }
 
@@ -63,17 +69,16 @@ export function textOf(key) {
  * @param {Action} [action]
  */
 export function notify(key, slots = {}, action) {
-  const note = copyOf(`template[data-when="${key}"]`) ?? copyOf('template[data-when="failed"]');
-  if (!note) return;
+  const note = copyOf(selectorOf("data-when", key, slots) ?? 'template[data-when="failed"]');
   for (const p of note.querySelectorAll("p")) p.textContent = interpolate(p.textContent ?? "", slots);
-  const button = action && copyOf(`template[data-act="${action.name}"]`);
-  if (button) {
+  if (action) {
+    const button = copyOf(`template[data-act="${action.name}"]`);
     if (action.then) button.querySelector("button")?.addEventListener("click", action.then, { once: true });
     note.firstElementChild?.append(button);
   }
   clearMessages();
-  // The vault locks while nobody is looking, so the locked page keeps its messages.
-  const autoHide = !action && !activeArea().matches('[data-stage="closed"]') && note.querySelector('[role="status"]');
+  // The vault locks while nobody is looking, so only the open vault hides its messages.
+  const autoHide = !action && activeArea().matches('[data-stage="open"]') && note.querySelector('[role="status"]');
   query(HTMLElement, "[data-says]", activeArea()).replaceChildren(note);
   if (autoHide) timer = setTimeout(clearMessages, SHOW_MS);
   mark(key);

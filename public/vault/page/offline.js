@@ -4,7 +4,6 @@
  * encrypted. Both are deleted when the user turns this off or signs out, which the portal tells the browser by a header.
  */
 import { InputError } from "../error.js";
-import { notify } from "./messages.js";
 
 /** @typedef {import("../vault.js").Vault} Vault */
 
@@ -45,13 +44,11 @@ export async function turnOn(vault) {
   await vault.copyTo(await store());
 }
 
-/** @param {Vault} vault */
-export async function turnOff(vault) {
-  await vault.copyTo(null);
+/** Deletes the stored page and the copies of all vaults. */
+export async function turnOff() {
   await (await registration())?.unregister();
   await (await loadCopies()).clear();
   for (const name of await caches.keys()) await caches.delete(name);
-  notify("offline-off");
 }
 
 /** Waits until the worker has stored the page. @param {ServiceWorker} worker @returns {Promise<void>} */

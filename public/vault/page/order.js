@@ -7,13 +7,21 @@ const NAME = "order";
 
 /** @param {import("./list.js").List} list */
 export function start(list) {
-  const field = select("order");
-  const saved = local.read(NAME);
-  for (const option of field.options) if (option.value === saved) option.selected = true;
-  list.orderBy(field.value);
+  // A wide screen has the choice above the list, and a phone has it in the menu.
+  const fields = [select("order"), select("order-in-menu")];
 
-  field.addEventListener("change", () => {
-    list.orderBy(field.value);
-    local.write(NAME, field.value);
-  });
+  /** @param {unknown} order */
+  function choose(order) {
+    for (const option of fields.flatMap(({ options }) => [...options]))
+      if (option.value === order) option.selected = true;
+    list.orderBy(select("order").value);
+  }
+
+  choose(local.read(NAME));
+  for (const field of fields) {
+    field.addEventListener("change", () => {
+      choose(field.value);
+      local.write(NAME, field.value);
+    });
+  }
 }

@@ -11,7 +11,7 @@ import { currentToken, isTokenGone } from "./lock.js";
 import { notify } from "./messages.js";
 import * as remembered from "./remembered.js";
 
-/** @typedef {{ credential_id: string, transports: AuthenticatorTransport[], wrapped_vault_id: string | null }} Passkey */
+/** @typedef {{ credential_id: string, name?: string, transports: AuthenticatorTransport[], wrapped_vault_id: string | null }} Passkey */
 /**
  * A key's PRF output, and the vault that it opens. `uuid` is `null` if there is none, or `wrapped` does not decrypt.
  * @typedef {{ id: string, secret: import("../hmac.js").Bytes, wrapped: string | null, uuid: string | null }} Link
@@ -41,10 +41,11 @@ export async function linkedPasskeys() {
  * @param {Passkey[]} keys
  * @param {string | null} token the lock's token from before the passkeys were loaded
  */
-export async function vaultId(keys, token) {
+export async function secretOf(keys, token) {
   if (keys.length === 0) throw new InputError("no-vault-passkey");
   const { id, uuid } = await readLink(keys);
-  if (uuid === null) throw new InputError("no-vault-passkey");
+  // Some browsers have returned other PRF bytes than others for the same passkey.
+  if (uuid === null) throw new InputError("passkey-other-answer");
 
   remember(withId(keys, id), token);
   return uuid;
@@ -62,15 +63,8 @@ export function remember(keys, token) {
 /** @param {Passkey[]} keys @param {string} id */
 const withId = (keys, id) => keys.filter(({ credential_id }) => credential_id === id);
 
-/** Asks for any key of the account, and returns its link. */
-export async function choose() {
-  const keys = await accountPasskeys();
-  if (!keys?.length) throw new InputError("no-passkeys");
-  return readLink(keys);
-}
-
-/** @param {Passkey[]} keys @returns {Promise<Link>} */
-async function readLink(keys) {
+/** Asks for one of the passkeys, and returns its link. @param {Passkey[]} keys @returns {Promise<Link>} */
+export async function readLink(keys) {
   const { id, secret } = await getPrf(keys);
   const wrapped = keys.find(({ credential_id }) => credential_id === id)?.wrapped_vault_id ?? null;
   const uuid = wrapped === null ? null : await unwrap(secret, base64url.decode(wrapped) ?? new Uint8Array());
@@ -81,17 +75,19 @@ async function readLink(keys) {
 export async function writeLink({ id, secret, wrapped }, uuid) {
   const token = currentToken();
   const wrapped_vault_id = base64url.encode(await wrap(secret, uuid));
-  const headers = { "content-type": "application/json" };
-  const response = await callApi({
-    method: "PUT",
-    headers,
-    body: JSON.stringify({ credential_id: id, wrapped_vault_id, replaces: wrapped }),
-  });
-  if (!response) throw new InputError("no-passkeys");
+  await change("PUT", { credential_id: id, wrapped_vault_id, replaces: wrapped });
+  remember(withId((await accountPasskeys()) ?? [], id), token);
+}
 
-  const keys = (await accountPasskeys()) ?? [];
-  remember(withId(keys, id), token);
-  notify("passkey-added");
+/** Stops a passkey from unlocking its vault. @param {Passkey} key */
+export async function removeLink({ credential_id }) {
+  await change("DELETE", { credential_id });
+}
+
+/** @param {string} method @param {object} body */
+async function change(method, body) {
+  const headers = { "content-type": "application/json" };
+  if (!(await callApi({ method, headers, body: JSON.stringify(body) }))) throw new InputError("no-passkeys");
 }
 
 /**
@@ -115,7 +111,7 @@ async function callApi(request) {
   if (response.status === 401) return null;
   if (response.status === 403) {
     const { type } = await response.json();
-    throw new InputError(type === "urn:postern:step-up" ? "step-up" : "no-passkeys");
+    throw new InputError(type === "urn:postern:step-up" ? "step-up" : "not-allowed");
   }
   if (response.status === 409) throw new InputError("passkey-changed");
   if (!response.ok) throw new ApiError("down");
@@ -152,7 +148,6 @@ function getCredential(publicKey) {
  * @returns {PublicKeyCredentialRequestOptions}
  */
 function requestFor(keys) {
-  const salts = keys.map(({ credential_id }) => [credential_id, { first: SALT }]);
   return {
     challenge: crypto.getRandomValues(new Uint8Array(32)),
     allowCredentials: keys.map(({ credential_id, transports }) => ({
@@ -161,6 +156,7 @@ function requestFor(keys) {
       transports,
     })),
     userVerification: "required",
-    extensions: { prf: { evalByCredential: Object.fromEntries(salts) } },
+    // Some password managers fail a request with `evalByCredential`.
+    extensions: { prf: { eval: { first: SALT } } },
   };
 }

@@ -1,6 +1,7 @@
 // @ts-check
 /** Reads the QR code in a picture. */
 import { START_BYTES, kindOf } from "../imports/file.js";
+import { SHARE } from "../otp.js";
 import { isUri } from "../otpauth.js";
 import { notify } from "./messages.js";
 
@@ -10,21 +11,21 @@ export async function kindOfFile(file) {
 }
 
 /**
- * Returns the link in a QR code: one entry, or an export with several.
+ * Returns the text of a QR code: the link of one entry, an export with several, or a quorum's share.
  * @param {Blob} file
  * @returns {Promise<string | null>} `null` after showing an error
  */
-export async function linkIn(file) {
+export async function textIn(file) {
   const [kind, { readFile, readSvg }] = await Promise.all([kindOfFile(file), import("../../qr/qr.js")]);
   const text = await (kind === "svg" ? readSvg(file) : readFile(file));
-  if (text !== null) return linkOf(text);
+  if (text !== null) return accepted(text);
   notify(kind === "heic" || kind === "pdf" ? kind : "no-code");
   return null;
 }
 
-/** Returns the link that a QR code contains. @param {string} text @returns {string | null} `null` after showing an error */
-export function linkOf(text) {
-  if (isUri(text)) return text.replace(/\p{Cc}+/gu, "");
+/** Returns the text of a QR code if a vault can use it. @param {string} text @returns {string | null} `null` after showing an error */
+export function accepted(text) {
+  if (isUri(text) || SHARE.test(text)) return text.replace(/\p{Cc}+/gu, "");
   notify("other-code");
   return null;
 }

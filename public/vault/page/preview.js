@@ -1,52 +1,58 @@
 // @ts-check
-/** The import preview: the number of entries, the rejected ones with reasons, and the data that is left out. */
+/** The preview of an import: how many entries it adds, which it cannot add and why, and which data it leaves out. */
+import { isTrashed } from "../entries.js";
 import { query } from "./dom.js";
-import { interpolate, messageKey, textOf } from "./messages.js";
+import { messageKey, text, textOf } from "./messages.js";
 
 /** @typedef {import("../imports/outcome.js").Refusal} Refusal */
 
-/** The most entries that are named for one kind of data. Those whose notes are left out are all named. */
+/** The most entries that are named for one kind of data. Those whose notes or tags are left out are all named. */
 const MAX_NAMES = 5;
 
-const area = () => query(HTMLElement, "[data-found]");
+const area = query(HTMLElement, "#import-preview");
+const button = query(HTMLElement, "#import-entries");
 
-/** @param {string} app @param {import("../imports/outcome.js").Outcome} outcome @param {number} updates existing entries that change */
-export function showFound(app, { otps, refusals, omissions, isLinksOnly }, updates) {
-  const heading = query(HTMLElement, "[data-app]", area());
-  heading.textContent = app || (heading.dataset.app ?? "");
-  showCount("found", otps.length);
-  showCount("notes", otps.filter(({ note }) => note).length);
-  showCount("updates", updates);
-  showCount("refused", refusals.length);
-  query(HTMLElement, "[data-refused]", area()).replaceChildren(...refusals.map(lineOf));
-  query(HTMLElement, "[data-links-only]", area()).hidden = !isLinksOnly;
+/** @param {import("../imports/outcome.js").Outcome} outcome @param {import("../merge.js").Plan} plan */
+export function showFound({ items, refusals, omissions, isLinksOnly }, { fresh, updates }) {
+  const restored = [...updates.keys()].filter(isTrashed).length;
+  const hasAnnotations = fresh.some(({ note, tags, pinned }) => note || tags || pinned);
+
+  showCount("ready", fresh.length, hasAnnotations ? "ready-annotated" : "ready");
+  showCount("restoring", restored);
+  showCount("updating", updates.size - restored);
+  showCount("known", items.length - fresh.length - updates.size);
+  query(HTMLElement, "[data-refused]", area).replaceChildren(...refusals.map(lineOf));
+  query(HTMLElement, "[data-links-only]", area).hidden = !isLinksOnly;
   showOmissions(omissions);
-  area().hidden = false;
+
+  const n = fresh.length + updates.size;
+  button.textContent = n > 0 ? text("import-count", { n }) : text("import");
+  area.hidden = false;
 }
 
 export function hideFound() {
-  area().hidden = true;
-  for (const el of area().querySelectorAll("[data-app], [data-refused], [data-names]")) el.replaceChildren();
+  area.hidden = true;
+  button.textContent = text("import");
+  for (const el of area.querySelectorAll("[data-refused], [data-names], [data-line-of] span")) el.replaceChildren();
 }
 
-/** Shows a line with a number, unless that is 0. @param {string} name @param {number} n */
-function showCount(name, n) {
-  const line = query(HTMLElement, `[data-${name}-count]`, area());
-  line.textContent = interpolate(line.getAttribute(`data-${name}-count`) ?? "", { n });
+/** Shows a line with a number, unless that is 0. @param {string} name @param {number} n @param {string} [key] of its text */
+function showCount(name, n, key = name) {
+  const line = query(HTMLElement, `[data-line-of="${name}"]`, area);
+  query(HTMLElement, "span", line).textContent = n > 0 ? text(key, { n }) : "";
   line.hidden = n === 0;
 }
 
 /** @param {import("../imports/outcome.js").Omission[]} omissions */
 function showOmissions(omissions) {
-  const root = query(HTMLElement, "[data-omissions]", area());
-  const { more = "", noName } = root.dataset;
+  const root = query(HTMLElement, "[data-omissions]", area);
   root.hidden = omissions.length === 0;
 
   for (const line of root.querySelectorAll("li")) {
-    const names = omissions.filter(({ kind }) => kind === line.dataset.kind).map(({ name }) => name || noName);
+    const names = omissions.filter(({ kind }) => kind === line.dataset.kind).map(({ name }) => name || text("no-name"));
     const shown = line.hasAttribute("data-all") ? names : names.slice(0, MAX_NAMES);
     const slots = { names: shown.join(", "), n: names.length - shown.length };
-    query(HTMLElement, "[data-names]", line).textContent = slots.n > 0 ? interpolate(more, slots) : slots.names;
+    query(HTMLElement, "[data-names]", line).textContent = slots.n > 0 ? text("more-names", slots) : slots.names;
     line.hidden = names.length === 0;
   }
 }
@@ -55,7 +61,7 @@ function showOmissions(omissions) {
 function lineOf({ name, place, code }) {
   const line = document.createElement("li");
   const strong = document.createElement("strong");
-  strong.textContent = name || interpolate(query(HTMLElement, "[data-refused]").dataset.refused ?? "", { n: place });
+  strong.textContent = name ? text("refused", { name }) : text("refused-at", { position: place });
   line.append(strong, ` ${textOf(messageKey(code))}`);
   return line;
 }

@@ -1,8 +1,6 @@
 // @ts-check
 /** The passkeys that open a vault in this browser without a session. Each has its wrapped vault secret. */
-import { query } from "./dom.js";
 import { local } from "./storage.js";
-import { offerFirst } from "./tasks.js";
 
 /** @typedef {import("./passkey.js").Passkey} Passkey */
 
@@ -25,14 +23,11 @@ const includes = (keys, key) => keys.some(({ credential_id }) => credential_id =
 
 /** @param {Passkey[]} keys */
 function write(keys) {
-  if (keys.length > 0) local.write(NAME, keys);
+  // A passkey's name is its owner's text, and need not outlast the session.
+  const nameless = keys.map(({ name: _, ...key }) => key);
+  if (keys.length > 0) local.write(NAME, nameless);
   else local.remove(NAME);
-  render();
 }
 
-/** Makes a remembered passkey the first choice on the locked page. The server cannot know about it. */
-export function render() {
-  const note = query(HTMLElement, "[data-remembered]");
-  note.hidden = read().length === 0;
-  if (!note.hidden) offerFirst(note);
-}
+/** Returns whether this browser or the signed-in account has a passkey that unlocks a vault. */
+export const hasPasskey = () => read().length > 0 || document.querySelector("[data-account-has-passkey]") !== null;

@@ -1,17 +1,22 @@
 // @ts-check
 /** A row of the list, which shows one entry. */
 import { step } from "../code.js";
-import { query } from "./dom.js";
-import { interpolate } from "./messages.js";
+import { copyOf, query } from "./dom.js";
+import { drawIcon } from "./icons.js";
+import { text } from "./messages.js";
 
 /** @typedef {import("../vault.js").Entry} Entry */
 /** @typedef {import("../vault.js").Vault} Vault */
-/**
- * @typedef {{ copy: (row: Row) => void, press: (row: Row) => void, edit: (entry: Entry) => void }} Actions actions of its buttons
- */
+/** @typedef {{ copy: (row: Row) => void, press: (row: Row) => void, menu: (entry: Entry, button: HTMLElement) => void }} Actions */
+
+/** The period of nearly all entries, in seconds. They share one countdown. */
+export const USUAL_PERIOD = 30;
 
 /** The number of seconds before a code expires in which the next code is shown as well. */
 const PREVIEW_SECS = 5;
+
+/** How long a row says that its code was copied, or that it was not. */
+const FEEDBACK_MS = { copied: 2000, "not-copied": 6000 };
 
 /** @param {string} code split into two halves, which stay on one line; Steam's five letters are not split */
 export function grouped(code) {
@@ -20,10 +25,27 @@ export function grouped(code) {
   return `${code.slice(0, half)}\u00a0${code.slice(half)}`;
 }
 
-/** @param {Entry} entry @param {DOMStringMap} labels */
-export function nameOf({ otp, error }, labels) {
-  if (error) return labels.broken ?? "";
-  return otp?.issuer || otp?.account || labels.noName || "";
+/** @param {Entry} entry */
+export function nameOf({ item, error }) {
+  if (error) return text("broken");
+  return item?.issuer || item?.account || text(item?.type === "share" ? "share" : "no-name");
+}
+
+/** Fills in the icon, the name and the account of a row, here or in the trash. @param {ParentNode} row @param {Entry} entry */
+export function fillLabel(row, entry) {
+  const { item, error } = entry;
+  const name = nameOf(entry);
+  const account = item?.issuer ? item.account : "";
+
+  drawIcon(query(HTMLElement, "[data-icon]", row), name);
+  query(HTMLElement, "[data-name]", row).textContent = name;
+  query(HTMLElement, "[data-account]", row).textContent = error ? text(`error-${error}`) : account;
+  query(HTMLElement, "[data-more]", row).setAttribute("aria-label", text("more", { name }));
+}
+
+/** Shows which part of a period is left. @param {Element} ring @param {number} left @param {number} period in seconds */
+export function drawRing(ring, left, period) {
+  ring.querySelector(".ring-left")?.setAttribute("stroke-dashoffset", String(Math.round(100 * (1 - left / period))));
 }
 
 export class Row {
@@ -32,40 +54,31 @@ export class Row {
   /** The time step of that code. @type {number | null} */
   #step = null;
   #next = "";
-  #labels;
-  #els;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #feedbackTimer;
 
-  /** @param {HTMLTemplateElement} template @param {Entry} entry @param {Actions} actions */
-  constructor(template, entry, actions) {
+  /** @param {Entry} entry @param {Actions} actions */
+  constructor(entry, actions) {
     this.entry = entry;
-    this.#labels = template.dataset;
-    const copy = /** @type {DocumentFragment} */ (template.content.cloneNode(true));
-    this.element = query(HTMLLIElement, "li", copy);
-    const find = (/** @type {string} */ name) => query(HTMLElement, `[data-${name}]`, copy);
-    this.#els = {
-      monogram: find("initials"),
-      name: find("name"),
-      account: find("account"),
-      badge: find("badge"),
-      pinned: find("pinned"),
-      hasNote: find("has-note"),
-      code: find("code"),
-      digits: find("digits"),
-      next: find("next-code"),
-      press: find("next-press"),
-      edit: find("edit"),
-      seconds: find("seconds-left"),
-      ring: query(SVGElement, "[data-ring]", copy),
-      left: query(SVGElement, "[data-left]", copy),
-    };
-    this.#els.code.addEventListener("click", () => actions.copy(this));
-    this.#els.press.addEventListener("click", () => actions.press(this));
-    this.#els.edit.addEventListener("click", () => actions.edit(this.entry));
+    this.element = query(HTMLLIElement, "li", copyOf("template[data-row]"));
+    this.#find("code").addEventListener("click", () => actions.copy(this));
+    this.#find("next-press").addEventListener("click", () => actions.press(this));
+    this.#find("more").addEventListener("click", () => actions.menu(this.entry, this.#find("more")));
     this.update(entry);
   }
 
   get name() {
-    return nameOf(this.entry, this.#labels);
+    return nameOf(this.entry);
+  }
+
+  /** The link with which a quorum's share requests a code. */
+  get requestLink() {
+    return query(HTMLAnchorElement, "[data-request]", this.element);
+  }
+
+  /** @param {string} name */
+  #find(name) {
+    return query(HTMLElement, `[data-${name}]`, this.element);
   }
 
   /**
@@ -83,40 +96,47 @@ export class Row {
    * @param {Entry} entry
    */
   update(entry) {
-    const { otp, error, format } = entry;
-    const changed = entry.blob !== this.entry.blob && otp?.type !== "hotp";
+    const { item, otp, error, format } = entry;
+    if (entry.blob !== this.entry.blob && otp?.type !== "hotp") [this.code, this.#step, this.#next] = [null, null, ""];
     this.entry = entry;
-    if (changed) this.#reset();
-    const { monogram, name, account, badge, pinned, hasNote, code, press, edit, ring, seconds } = this.#els;
-    monogram.dataset.initials = /[\p{L}\p{N}]/u.exec(this.name.toUpperCase())?.[0] ?? "";
-    name.textContent = this.name;
-    account.textContent = error ? errorText(error) : otp?.issuer ? otp.account : "";
-    badge.hidden = format !== "old";
-    pinned.hidden = !otp?.pinned;
-    hasNote.hidden = !otp?.note;
-    this.element.classList.toggle("broken", Boolean(error));
-    press.hidden = otp?.type !== "hotp";
-    for (const timer of [ring, seconds]) timer.toggleAttribute("hidden", !otp || otp.type === "hotp");
-    code.hidden = this.code === null;
-    press.setAttribute("aria-label", interpolate(this.#labels.press ?? "", { name: this.name }));
-    edit.setAttribute("aria-label", interpolate(this.#labels.edit ?? "", { name: this.name }));
-  }
 
-  #reset() {
-    this.code = null;
-    this.#step = null;
-    this.#next = "";
+    fillLabel(this.element, entry);
+    this.element.classList.toggle("broken", Boolean(error));
+    const isShown = {
+      badge: format === "old",
+      pinned: item?.pinned,
+      "has-note": item?.note,
+      code: this.code,
+      "next-press": otp?.type === "hotp",
+      request: item?.type === "share",
+      ring: otp && otp.type !== "hotp" && otp.period !== USUAL_PERIOD,
+    };
+    for (const [name, value] of Object.entries(isShown)) this.#find(name).hidden = !value;
+
+    if (otp?.type === "hotp") this.#find("next-press").setAttribute("aria-label", text("press", { name: this.name }));
+    // The page for a request finds the share by this id, once the user has unlocked the vault there.
+    if (item?.type === "share") this.requestLink.hash = entry.id;
   }
 
   /** @param {string} code */
   showCode(code) {
     this.code = code;
-    this.#els.digits.textContent = grouped(code);
-    this.#els.code.hidden = false;
-    this.#els.code.setAttribute(
-      "aria-label",
-      interpolate(this.#labels.copyCode ?? "", { code: grouped(code), name: this.name }),
-    );
+    this.#find("digits").textContent = grouped(code);
+    this.#find("code").hidden = false;
+    this.#find("code").setAttribute("aria-label", text("copy-code", { code: grouped(code), name: this.name }));
+  }
+
+  /** Says in the row, and to screen readers, whether the code was copied. @param {keyof typeof FEEDBACK_MS} outcome */
+  showFeedback(outcome) {
+    const announcement = query(HTMLElement, "[data-announcement]");
+    this.element.dataset.feedback = outcome;
+    announcement.textContent = text(outcome, { name: this.name });
+
+    clearTimeout(this.#feedbackTimer);
+    this.#feedbackTimer = setTimeout(() => {
+      delete this.element.dataset.feedback;
+      announcement.textContent = "";
+    }, FEEDBACK_MS[outcome]);
   }
 
   /** Called once a second while the row is visible. @param {Vault} vault @param {number} seconds since the epoch */
@@ -129,19 +149,15 @@ export class Row {
       const { code, next } = await vault.codeOf(entry, seconds);
       // The row may show another entry by now, which resets the step.
       if (this.#step !== now.counter) return;
-      this.#next = interpolate(this.#labels.next ?? "", { code: grouped(next ?? "") });
+      this.#next = text("next", { code: grouped(next) });
       this.showCode(code);
     }
-    const elapsed = Math.round(100 * (1 - now.left / entry.otp.period));
-    this.#els.left.setAttribute("stroke-dashoffset", String(elapsed));
-    this.#els.seconds.textContent = interpolate(this.#labels.seconds ?? "", { n: Math.ceil(now.left) });
-    const preview = now.left <= PREVIEW_SECS ? this.#next : "";
-    if (this.#els.next.textContent !== preview) this.#els.next.textContent = preview;
-  }
-}
 
-/** @param {string} error */
-function errorText(error) {
-  const template = document.querySelector(`template[data-error="${error}"]`);
-  return template instanceof HTMLTemplateElement ? template.content.textContent : error;
+    if (entry.otp.period !== USUAL_PERIOD) {
+      drawRing(this.#find("ring"), now.left, entry.otp.period);
+      this.#find("seconds").textContent = text("seconds", { n: Math.ceil(now.left) });
+    }
+    const preview = now.left <= PREVIEW_SECS ? this.#next : "";
+    if (this.#find("next-code").textContent !== preview) this.#find("next-code").textContent = preview;
+  }
 }

@@ -6,7 +6,10 @@ import { clearMessages } from "./messages.js";
 /** The values of `KeyboardEvent.key` that start a text. A space does not, because it presses buttons and scrolls. */
 const TEXT_KEY = /^(?:\S|Dead)$/u;
 
-/** @param {import("./list.js").List} list @param {(row: import("./row.js").Row) => void} choose */
+/**
+ * @param {import("./list.js").List} list
+ * @param {(row: import("./row.js").Row) => void} choose
+ */
 export function start(list, choose) {
   const field = input("search");
 
@@ -22,20 +25,14 @@ export function start(list, choose) {
     field.select();
   });
   document.addEventListener("keydown", (event) => {
-    if (!startsText(event) || !activeArea().contains(field)) return;
+    if (!startsText(event) || !activeArea().contains(field) || field.closest("[hidden]")) return;
     // The browser then types the key into the field.
     field.focus({ preventScroll: true });
     field.select();
   });
 }
 
-/** @param {import("./list.js").List} list */
-export function clear(list) {
-  input("search").value = "";
-  list.search("");
-}
-
-/** An earlier "Copied" would seem to be about this search. A message that offers Undo stays. */
+/** An earlier success would seem to be about this search. A message that offers Undo stays. */
 function clearSuccess() {
   const message = activeArea().querySelector('[data-says] [role="status"]');
   if (message && !message.querySelector("button")) clearMessages();

@@ -4,6 +4,7 @@ import { IDLE_TIMEOUT_MS } from "../idle.js";
 import { run } from "./actions.js";
 import { onSubmit, query } from "./dom.js";
 import { erase } from "./erase.js";
+import { loadMarkup } from "./markup.js";
 
 /** @param {string} name */
 const formOf = (name) => query(HTMLFormElement, `form[data-do="${name}"]`);
@@ -11,10 +12,12 @@ const formOf = (name) => query(HTMLFormElement, `form[data-do="${name}"]`);
 /** @param {string} name */
 const fieldOf = (name) => query(HTMLInputElement, ".input", formOf(name));
 
+/** @param {string} name */
+const toggleOf = (name) => query(HTMLButtonElement, "[aria-pressed]", formOf(name));
+
 /** @param {string} name the name of the form @param {(secret: string) => Promise<void>} fn */
 export function onSecret(name, fn) {
   const field = fieldOf(name);
-  const toggle = query(HTMLInputElement, "[type=checkbox]", formOf(name));
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
 
@@ -25,7 +28,7 @@ export function onSecret(name, fn) {
   }
 
   async function scanSecret() {
-    const { scan } = await import("./camera.js");
+    const [{ scan }] = await Promise.all([import("./camera.js"), loadMarkup()]);
     const secret = await scan();
     if (secret === null) return;
     field.value = secret;
@@ -35,7 +38,7 @@ export function onSecret(name, fn) {
 
   onSubmit(name, () => run(() => fn(field.value)));
   query(HTMLElement, '[data-press="scan-id"]', formOf(name)).addEventListener("click", () => run(scanSecret));
-  toggle.addEventListener("change", () => (field.type = toggle.checked ? "text" : "password"));
+  toggleOf(name).addEventListener("click", () => setVisible(name, field.type === "password"));
   field.addEventListener("input", clearLater);
   addEventListener("pagehide", () => clearSecret(name));
 }
@@ -44,5 +47,11 @@ export function onSecret(name, fn) {
 export function clearSecret(name) {
   formOf(name).reset();
   erase(fieldOf(name));
-  fieldOf(name).type = "password";
+  setVisible(name, false);
+}
+
+/** @param {string} name @param {boolean} isVisible */
+function setVisible(name, isVisible) {
+  fieldOf(name).type = isVisible ? "text" : "password";
+  toggleOf(name).setAttribute("aria-pressed", String(isVisible));
 }

@@ -1,61 +1,94 @@
 // @ts-check
-/** The dialog that asks for the passkey or the secret of a vault that is already open. */
+/** The dialog that asks for a vault's passkey or secret: in an open vault before a sensitive step, and for a quorum. */
 import { InputError } from "../error.js";
 import { identify } from "../identity.js";
 import { abandonRequest, run } from "./actions.js";
-import { dialog, onPress, query } from "./dom.js";
+import { closed, dialog, onPress, query, showOnly } from "./dom.js";
 import { currentToken } from "./lock.js";
 import { clearMessages } from "./messages.js";
+import { linkedPasskeys, secretOf } from "./passkey.js";
 import * as remembered from "./remembered.js";
 import { clearSecret, onSecret } from "./secret-form.js";
-import { linkedPasskeys, vaultId } from "./passkey.js";
 
-const UNLOCKED = "unlocked";
+/**
+ * Why the dialog asks, which decides its text. `secret-only` offers no passkey, and `keep-share` offers a new vault.
+ * @typedef {"confirm" | "secret-only" | "use-share" | "keep-share"} Purpose
+ * @typedef {(secret: string, isFromPasskey: boolean) => unknown} Accept throws to show an error and keep the dialog open
+ */
 
 const modal = dialog("unlock");
 const passkeyOption = query(HTMLElement, "[data-with-passkey]", modal);
 
-/** The secret of the vault, while the dialog is open. @type {string | null} */
-let expected = null;
+/** What the open dialog does with a secret. @type {Accept | null} */
+let accept = null;
 
-/** Returns `true` once the user has given this secret, and `false` if the dialog closes before. @param {string} secret */
-export async function ask(secret) {
-  expected = secret;
+/**
+ * Shows the dialog until `onSecret` has accepted a secret, or the user leaves.
+ * @param {Purpose} purpose
+ * @param {Accept} onSecret
+ * @returns {Promise<string>} `unlocked`, `create` if the user wants a new vault, or an empty text
+ */
+export async function ask(purpose, onSecret) {
+  accept = onSecret;
   clearMessages();
   // A browser may have filled in the field without asking, when the page loaded.
   clearSecret("unlock");
-  offerPasskey();
-  modal.returnValue = "";
+  showOnly(modal, "data-purpose", purpose);
+  offerPasskey(purpose !== "secret-only" && remembered.hasPasskey());
+  // The account may have a passkey that this page has not heard of. The dialog does not wait for the server.
+  if (purpose !== "secret-only" && passkeyOption.hidden) void findPasskey(onSecret);
   modal.showModal();
+  query(HTMLElement, passkeyOption.hidden ? ".input" : "[data-with-passkey] button", modal).focus();
 
-  await new Promise((resolve) => modal.addEventListener("close", resolve, { once: true }));
-
-  expected = null;
+  const answer = await closed(modal);
+  accept = null;
   clearSecret("unlock");
   abandonRequest();
-  return modal.returnValue === UNLOCKED;
+  return answer;
 }
 
-/** Shows the passkey's button if there is a linked passkey. The dialog does not wait for the server. */
-function offerPasskey() {
-  passkeyOption.hidden = remembered.read().length === 0;
-  if (passkeyOption.hidden)
-    linkedPasskeys()
-      .then((keys) => (passkeyOption.hidden = !keys?.length))
-      .catch(() => {});
+/** Returns whether the user has unlocked the vault with this secret again. @param {string} expected @param {Purpose} [purpose] */
+export async function askAgain(expected, purpose = "confirm") {
+  const answer = await ask(purpose, (secret, isFromPasskey) => {
+    if (secret !== expected) throw new InputError(isFromPasskey ? "other-passkey" : "other-secret");
+  });
+  return answer === "unlocked";
 }
 
-/** @param {string} secret @param {string} errorCode */
-function verify(secret, errorCode) {
-  if (secret !== expected) throw new InputError(errorCode);
-  modal.close(UNLOCKED);
+/** @param {boolean} isOffered */
+function offerPasskey(isOffered) {
+  passkeyOption.hidden = !isOffered;
+  query(HTMLElement, "button", passkeyOption).className = "button filled";
+  query(HTMLElement, "[type=submit]", modal).className = isOffered ? "button outlined" : "button filled";
 }
 
-async function verifyPasskey() {
+/** @param {Accept} asker */
+async function findPasskey(asker) {
+  const keys = await linkedPasskeys().catch(() => null);
+  if (accept === asker && keys?.length) offerPasskey(true);
+}
+
+/** @param {Promise<string>} secret @param {boolean} isFromPasskey */
+async function submit(secret, isFromPasskey) {
+  const asker = accept;
+  const given = await secret;
+  // An answer to an earlier question must not confirm this one.
+  if (!asker || accept !== asker) return;
+  await asker(given, isFromPasskey);
+  if (accept === asker) modal.close("unlocked");
+}
+
+/** Asks for a passkey, and returns the secret of its vault. */
+export async function secretFromPasskey() {
   const token = currentToken();
-  const keys = (await linkedPasskeys()) ?? [];
-  verify(await vaultId(keys, token), "other-passkey");
+  return secretOf((await linkedPasskeys()) ?? [], token);
 }
 
-onSecret("unlock", async (text) => verify((await identify(text)).uuid, "other-secret"));
-onPress("unlock-with-passkey", () => run(verifyPasskey));
+onSecret("unlock", (text) =>
+  submit(
+    identify(text).then(({ uuid }) => uuid),
+    false,
+  ),
+);
+onPress("unlock-with-passkey", () => run(() => submit(secretFromPasskey(), true)));
+onPress("create-instead", () => modal.close("create"));

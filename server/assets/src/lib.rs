@@ -160,6 +160,7 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
         employee_stylesheet: path("employee.css").to_owned(),
         console_stylesheet: path("console.css").to_owned(),
         reference_stylesheet: path("reference.css").to_owned(),
+        vault_stylesheet: path("vault.css").to_owned(),
         icon: path("favicon.svg").to_owned(),
         touch_icon: path("touch-icon.png").to_owned(),
         social_card: path("social-card.png").to_owned(),

@@ -5,7 +5,6 @@ use postern_web::ui::path::Page;
 
 postern_web::pages! {
     SPLIT = "/quorum/split";
-    QUORUM_REQUEST = "/quorum/ask";
     /// The form for requesting new shares to replace the current ones.
     REDEAL = "/quorum/redeal";
 }

@@ -52,9 +52,12 @@ translations!();
 
 /// Returns the vault's page. It needs no sign-in, because existing vaults work without an account. The JSON API,
 /// [`api::routes`], checks who may create a vault.
-pub fn pages(vaults: Vaults) -> Router {
-    // The page must contain no secret, not even a submission token, because its compressed length would reveal it
-    // (BREACH).
-    let compression = CompressionLayer::new().quality(CompressionLevel::Fastest);
-    Router::new().route(Page::VAULT.path(), get(page::load_page).layer(compression)).with_state(vaults)
+pub fn pages() -> Router {
+    Router::new().route(Page::VAULT.path(), get(page::load_page).layer(compression()))
+}
+
+/// Compresses the vault's HTML. That HTML must contain no secret, not even a submission token, because its compressed
+/// length would reveal the secret (BREACH).
+fn compression() -> CompressionLayer {
+    CompressionLayer::new().quality(CompressionLevel::Fastest)
 }

@@ -1,5 +1,5 @@
-//! Offline support: a copy of the vault page without session data, the service worker that caches that copy, and the
-//! web app manifest.
+//! The routes that need no session: the markup that scripts load, a copy of the vault page for offline use, the service
+//! worker that caches both, and the web app manifest.
 
 use std::collections::BTreeSet;
 
@@ -10,31 +10,36 @@ use axum::response::{Html, IntoResponse};
 use axum::routing::get;
 use data_encoding::HEXLOWER;
 use http::header::CONTENT_TYPE;
-use postern_web::ui::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
+use postern_web::ui::path::{Page, VAULT_DIALOGS, VAULT_MANIFEST, VAULT_MARKUP, VAULT_OFFLINE, VAULT_WORKER};
 use postern_web::ui::{Script, Site};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
-use super::page::render_offline;
+use super::compression;
+use super::page::{render_dialogs, render_offline, render_open_vault};
 use super::service::Vaults;
 
 /// Directories of lazily loaded JavaScript modules, which must also be precached.
-const MODULE_DIRS: [&str; 3] = ["vault/", "qr/", "search/"];
+const MODULE_DIRS: [&str; 4] = ["vault/", "qr/", "search/", "quorum/"];
 
 /// The URL of the web worker that handles the `age` file encryption format. `public/vault/age.js` starts it.
 ///
 /// The URL must begin with `/vault`, because the service worker handles only those URLs offline.
 const AGE_WORKER: &str = "/vault/age-worker.js";
 
-/// Returns the routes with which the vault works offline. `script` is the content of `public/vault-worker.js`.
+/// Returns the vault's routes that need no session. `script` is the content of `public/vault-worker.js`.
 pub fn routes(vaults: Vaults, script: &'static str) -> Router<Site> {
-    let page = {
+    let markup = |render: fn(&Site, &Vaults) -> String| {
         let vaults = vaults.clone();
-        async move |State(site): State<Site>| Html(render_offline(&site, &vaults))
+        get(async move |State(site): State<Site>| Html(render(&site, &vaults))).layer(compression())
     };
+    let (open_vault, dialogs) = (markup(render_open_vault), markup(render_dialogs));
     let worker = async move |State(site): State<Site>| worker(&site, &vaults, script);
+
     Router::new()
-        .route(VAULT_OFFLINE, get(page))
+        .route(VAULT_MARKUP, open_vault)
+        .route(VAULT_DIALOGS, dialogs)
+        .route(VAULT_OFFLINE, get(async |State(site): State<Site>| Html(render_offline(&site))))
         .route(VAULT_WORKER, get(worker))
         .route(VAULT_MANIFEST, get(manifest))
         .route(AGE_WORKER, get(age_worker))
@@ -43,14 +48,16 @@ pub fn routes(vaults: Vaults, script: &'static str) -> Router<Site> {
 /// Serves the service worker's script, preceded by the list of files to cache. The list changes whenever an asset does,
 /// which makes browsers reinstall the service worker and refresh the cache.
 fn worker(site: &Site, vaults: &Vaults, script: &str) -> impl IntoResponse + use<> {
-    let page = render_offline(site, vaults);
+    let page = render_offline(site) + &render_open_vault(site, vaults);
     let linked_assets = page.split('"').filter(|text| text.starts_with("/assets/"));
     let scripts = site.assets.scripts.iter();
     let modules = scripts.filter(|script| MODULE_DIRS.iter().any(|dir| script.name.starts_with(dir)));
-    let files: BTreeSet<&str> =
-        linked_assets.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE, AGE_WORKER]).collect();
+    let files: BTreeSet<&str> = linked_assets
+        .chain(modules.map(|script| &*script.path))
+        .chain([VAULT_OFFLINE, VAULT_MARKUP, AGE_WORKER])
+        .collect();
     let version = HEXLOWER.encode(&Sha256::digest(&page)[..6]);
-    let precache = json!({ "version": version, "page": VAULT_OFFLINE, "files": files });
+    let precache = json!({ "version": version, "page": VAULT_OFFLINE, "markup": VAULT_MARKUP, "files": files });
     let script = format!("self.stored = {precache};\n{script}");
     ([(CONTENT_TYPE, Script::CONTENT_TYPE)], script)
 }

@@ -315,8 +315,11 @@ fn vault_fields_have_no_name_and_only_the_secret_allows_autofill() {
 
     assert!(fields.len() > 15, "{fields:?}");
     for field in fields {
-        let autocomplete = if field.contains("Vault secret") { "current-password" } else { "off" };
-        assert!(!field.contains(" name=") && field.contains(&format!(" autocomplete=\"{autocomplete}\"")), "{field}");
+        let is_secret = field.contains("mistyped");
+        let autocomplete = if is_secret { "current-password" } else { "off" };
+        // The radio buttons for the format of an export need a name to form a group.
+        assert!(!field.replace(" name=\"format\"", "").contains(" name="), "{field}");
+        assert!(field.contains(&format!(" autocomplete=\"{autocomplete}\"")), "{field}");
     }
     assert!(!html.contains(" action="), "vault forms must have no action");
 }
@@ -419,9 +422,9 @@ fn strip_tags(html: &str) -> String {
 #[test]
 fn printable_pages_show_origin_and_creation_date() {
     let is_printable =
-        |name: &str| ["recovery-codes", "vault", "api-keys-secret"].iter().any(|kind| name.starts_with(kind));
+        |name: &str| name == "vault" || ["recovery-codes", "api-keys-secret"].iter().any(|kind| name.starts_with(kind));
     let printable: Vec<_> = all_pages().into_iter().filter(|(name, _)| is_printable(name)).collect();
-    assert_eq!(printable.len(), 6);
+    assert_eq!(printable.len(), 5);
     for (name, html) in printable {
         assert!(strip_tags(&html).contains("Created at http://localhost:3000 on 21 September 2026"), "{name}");
     }

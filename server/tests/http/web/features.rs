@@ -112,7 +112,7 @@ async fn creating_a_vault_needs_an_account_and_using_it_does_not() {
 
     let without_account = app.browser().get("/vault").await;
     without_account.page(200, "Your vault");
-    assert!(without_account.body.contains("for the secret, and to be signed in"));
+    assert!(without_account.body.contains("Sign in to create a vault"));
 }
 
 #[tokio::test]

@@ -79,7 +79,7 @@ pub fn HomePage(requests: Vec<(QuorumId, Progress)>, error: Option<FormError>) -
                     <ButtonForm once=true action=TrySample::PATH label=t!("quorum-sample") kind=Kind::Quiet />
                 </TaskCard>
                 <TaskCard icon=IconName::Token words=message!("quorum-task-ask") needs=t!("quorum-needs-share")>
-                    <ButtonLink label=t!("quorum-task-ask") href=paths::QUORUM_REQUEST.path() />
+                    <ButtonLink label=t!("quorum-task-ask") href=Page::QUORUM_REQUEST.path() />
                 </TaskCard>
                 <TaskCard icon=IconName::Check words=message!("quorum-task-approve") needs=t!("quorum-needs-link")>
                     <LinkForm refused />

@@ -17,7 +17,7 @@ const SCRIPTS: &[&str] = &["countdown.js", QR_SCRIPT];
 
 pub fn routes() -> Router<Quorum> {
     Router::new()
-        .route(paths::QUORUM_REQUEST.path(), get(load_code_request))
+        .route(Page::QUORUM_REQUEST.path(), get(load_code_request))
         .merge(sessionless_form::<RequestCodes>())
         .route(paths::REDEAL.path(), get(load_redeal))
         .merge(sessionless_form::<RequestRedeal>())
@@ -176,7 +176,7 @@ pub fn RedealPage(form: RequestForm, address: Option<EmailAddress>, error: Optio
 /// public keys to encrypt them with.
 #[component]
 fn NewKeySteps(open: bool) -> impl IntoView {
-    let ask = view! { <a href=paths::QUORUM_REQUEST.path()>{t!("quorum-paper-sign-in", "link")}</a> };
+    let ask = view! { <a href=Page::QUORUM_REQUEST.path()>{t!("quorum-paper-sign-in", "link")}</a> };
     let split = view! { <a href=paths::SPLIT.path()>{t!("quorum-paper-split", "link")}</a> };
 
     view! {

@@ -96,7 +96,7 @@ fn requests(samples: &mut Samples) {
         ("quorum-ask-bad-reason", PLAIN_SHARE, Some(error(QuorumRefusal::InvalidReason))),
     ] {
         let form = RequestForm { share: share.into(), ..RequestForm::initial("3600") };
-        samples.add(name, paths::QUORUM_REQUEST, || view! { <CodeRequestPage form address=address() error /> });
+        samples.add(name, Page::QUORUM_REQUEST, || view! { <CodeRequestPage form address=address() error /> });
     }
     for (name, error) in [
         ("quorum-redeal", None),

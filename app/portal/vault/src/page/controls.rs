@@ -5,8 +5,62 @@ use postern_web::ui::prelude::*;
 
 /// A button handled in JavaScript. `press` names the click handler.
 #[component]
-pub fn VaultButton(press: &'static str, label: String, #[prop(optional)] kind: Kind) -> impl IntoView {
-    view! { <button type="button" class=kind.class() data-press=press>{label}</button> }
+pub fn VaultButton(
+    press: &'static str,
+    label: String,
+    #[prop(optional)] kind: Kind,
+    #[prop(optional)] icon: Option<IconName>,
+) -> impl IntoView {
+    let icon = icon.map(|name| view! { <Icon name /> });
+    view! { <button type="button" class=kind.class() data-press=press>{icon}{label}</button> }
+}
+
+/// A dialog with a title and a button that closes it. A script sets the title if it is left out.
+#[component]
+pub fn Dialog(name: &'static str, #[prop(optional)] title: String, children: Children) -> impl IntoView {
+    let heading = format!("{name}-heading");
+    view! {
+        <dialog class="vault-dialog" aria-labelledby=heading.clone() data-dialog=name>
+            <div class="dialog-head">
+                <h2 id=heading.clone()>{title}</h2>
+                <button type="button" class="vault-icon-button" aria-label=t!("vault-close") data-press="leave">
+                    <Icon name=IconName::Close />
+                </button>
+                <MessageArea />
+            </div>
+            <div class="dialog-body">{children()}</div>
+        </dialog>
+    }
+}
+
+/// The last line of a dialog: "Cancel", and then the children.
+#[component]
+pub fn DialogActions(children: Children) -> impl IntoView {
+    view! {
+        <div class="dialog-actions">
+            <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Outlined />
+            {children()}
+        </div>
+    }
+}
+
+/// A dialog that asks the question `title`, for `public/vault/page/confirm.js`.
+#[component]
+pub fn ConfirmDialog(
+    name: &'static str,
+    title: String,
+    /// The label of the button that agrees.
+    label: String,
+    #[prop(default = Kind::Danger)] kind: Kind,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <Dialog name title>
+            <p class="dialog-detail" data-detail=""></p>
+            {children()}
+            <DialogActions><VaultButton press="confirm" label kind /></DialogActions>
+        </Dialog>
+    }
 }
 
 /// A form that is handled in JavaScript and never sent to the server.
@@ -21,29 +75,27 @@ pub fn ScriptForm(action: &'static str, children: Children) -> impl IntoView {
 
 /// A form that asks for the vault secret in a field that password managers can fill. `id` is the field's HTML ID.
 #[component]
-pub fn SecretForm(action: &'static str, id: &'static str, label: String, kind: Kind) -> impl IntoView {
+pub fn SecretForm(action: &'static str, id: &'static str, label: String) -> impl IntoView {
     view! {
         <ScriptForm action>
-            <input
-                class="input mono"
-                id=id
-                type="password"
-                aria-label=t!("vault-id")
-                placeholder=t!("vault-id")
-                autocomplete="current-password"
-                autocapitalize="off"
-                spellcheck="false"
-                maxlength="64"
-                data-errors="uuid mistyped nothing-stored other-secret"
-            />
-            <label class="tick">
-                <input type="checkbox" autocomplete="off" />
-                <span>{t!("vault-show-secret")}</span>
-            </label>
-            <div class="actions">
-                <Submit label kind />
-                <VaultButton press="scan-id" label=t!("vault-scan") kind=Kind::Quiet />
+            <div class="field vault-secret-field">
+                <label for=id>{t!("vault-id")}</label>
+                <input
+                    class="input mono"
+                    id=id
+                    type="password"
+                    autocomplete="current-password"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    maxlength="64"
+                    data-errors="uuid mistyped nothing-stored other-secret not-new-secret"
+                />
+                <button type="button" class="vault-icon-button" aria-label=t!("vault-show-typed") aria-pressed="false">
+                    <Icon name=IconName::Eye />
+                </button>
             </div>
+            <Submit label />
+            <VaultButton press="scan-id" label=t!("vault-scan-secret") kind=Kind::Quiet />
         </ScriptForm>
     }
 }
@@ -113,7 +165,7 @@ pub fn NameFields(id_prefix: &'static str) -> impl IntoView {
     }
 }
 
-/// Inputs for an entry's note and its "pinned" flag, hidden for legacy open2fa entries.
+/// Inputs for an entry's tags, its note and its "pinned" flag, hidden for legacy open2fa entries.
 ///
 /// The note has no `maxlength`, because browsers silently truncate pasted text. Spell checking is off, because some
 /// browsers send the text to their vendor.
@@ -123,12 +175,15 @@ pub fn AnnotationFields(id_prefix: &'static str) -> impl IntoView {
     let id = format!("{id_prefix}-note");
     let hint_id = format!("{id}-hint");
     view! {
+        <div data-not-old="">
+            <Field id=format!("{id_prefix}-tags") label=t!("vault-tags") hint=t!("vault-tags", "hint") maxlength=4096 />
+        </div>
         <div class="field" data-not-old="">
             <label for=id.clone()>{t!("vault-entry-note")}</label>
             <textarea
                 class="input mono"
                 id=id
-                rows="4"
+                rows="3"
                 autocomplete="off"
                 autocapitalize="off"
                 spellcheck="false"
@@ -153,9 +208,9 @@ pub fn SettingFields(id_prefix: &'static str, #[prop(optional)] children: Option
     let digits = Vec::from(["6", "7", "8", "9", "10"].map(|count| (count, count.to_owned())));
 
     view! {
-        <div data-not-old="">
-            <Disclosure summary=t!("vault-settings")>
-                <p class="hint">{t!("vault-settings-hint")}</p>
+        <div data-not-old=""><div data-of-type="totp hotp steam">
+            <Disclosure summary=t!("vault-advanced")>
+                <p class="hint">{t!("vault-advanced", "hint")}</p>
                 <div class="field-pair">
                     <Select id=format!("{id_prefix}-type") label=t!("vault-kind") options=kinds />
                     <div data-of-type="totp hotp">
@@ -173,6 +228,32 @@ pub fn SettingFields(id_prefix: &'static str, #[prop(optional)] children: Option
                 </div>
                 {children.map(|children| children())}
             </Disclosure>
+        </div></div>
+    }
+}
+
+#[component]
+pub fn FileField(
+    id: &'static str,
+    label: String,
+    hint: String,
+    #[prop(optional, into)] accept: Option<&'static str>,
+    #[prop(optional)] multiple: bool,
+) -> impl IntoView {
+    let hint_id = format!("{id}-hint");
+    view! {
+        <div class="field">
+            <label for=id>{label}</label>
+            <input
+                class="input file"
+                id=id
+                type="file"
+                accept=accept
+                multiple=multiple
+                autocomplete="off"
+                aria-describedby=hint_id.clone()
+            />
+            <p class="hint" id=hint_id.clone()>{hint}</p>
         </div>
     }
 }

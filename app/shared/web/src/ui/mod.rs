@@ -56,7 +56,7 @@ mod visitor;
 pub use components::TOKEN_FIELD;
 pub use context::page_context;
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
-pub use document::{OrganisationName, render_document, tools};
+pub use document::{OrganisationName, render_document, render_fragment, tools};
 pub use error::UiError;
 pub use error_page::{ErrorPage, error_reply};
 pub use extractors::{ApiKeyOwner, Enrolled, FactorOwner, Learner, PresentedSession, QuorumCreator, SignedIn};

@@ -105,6 +105,8 @@ crate::pages! {
     VAULT = "/vault";
     /// Splits an authenticator key among a team.
     QUORUM = "/quorum";
+    /// Asks the other people of a quorum for a code.
+    QUORUM_REQUEST = "/quorum/ask";
     /// The demo's mailbox.
     OUTBOX = "/outbox";
     /// The demo's authenticator app.
@@ -127,6 +129,10 @@ impl Page {
 
 /// The page that the vault's service worker shows without a network.
 pub const VAULT_OFFLINE: &str = "/vault/offline";
+/// The markup of an open vault, which the vault's page loads while it is being unlocked.
+pub const VAULT_MARKUP: &str = "/vault/markup";
+/// The markup of the dialogs with which a page of the quorum unlocks or creates a vault.
+pub const VAULT_DIALOGS: &str = "/vault/dialogs";
 /// The vault's service worker. It is at the root, because a worker's path limits its scope.
 pub const VAULT_WORKER: &str = "/vault-worker.js";
 /// The web app manifest with which the vault can be installed.

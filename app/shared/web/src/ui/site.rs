@@ -155,6 +155,8 @@ pub struct Assets {
     pub console_stylesheet: String,
     /// What the API reference adds to the stylesheet of its frame.
     pub reference_stylesheet: String,
+    /// What an open vault and its dialogs add to the stylesheet of their frame.
+    pub vault_stylesheet: String,
     /// The stylesheet with the operator's accent colour.
     pub accent: Option<String>,
     /// The operator's logo.

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use leptos::tachys::html::InertElement;
 
 use super::footer::LanguageForm;
-use super::{Document, to_html};
+use super::{Document, is_tab, to_html};
 use crate::ui::components::{ChosenFrame, Icon, IconName, Link, Mark, PageFrame, Sidebar, SidebarLink, initials};
 use crate::ui::path::{self, Page};
 use crate::ui::return_address::with_return_address;
@@ -64,6 +64,7 @@ pub(super) fn SiteHeader<'a>(document: &'a Document<'a>) -> AnyView {
 #[component]
 pub(super) fn TopBar<'a>(document: &'a Document<'a>) -> AnyView {
     let name = document.person.as_deref().unwrap_or_default();
+    let tools: Vec<_> = document.tools.iter().filter(|tool| !is_tab(tool)).cloned().collect();
 
     view! {
         <header class="top-bar">
@@ -81,7 +82,7 @@ pub(super) fn TopBar<'a>(document: &'a Document<'a>) -> AnyView {
                     <nav aria-label=t!("layout-account-nav")>
                         <ul>
                             <li><a href=Page::PROFILE.path()>{t!("layout-profile")}</a></li>
-                            {list_items(&document.tools, document.here)}
+                            {list_items(&tools, document.here)}
                             <li class="sign-out"><SignOutForm /></li>
                         </ul>
                     </nav>

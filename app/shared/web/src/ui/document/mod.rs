@@ -116,14 +116,13 @@ impl Document<'_> {
     fn nav(&self) -> Vec<Link> {
         let link = |label: String, page: Page| Link { label, path: page.path() };
         let mut links = match self.frame() {
-            Frame::Employee => vec![
-                link(
-                    if self.has_organisation { t!("layout-applications") } else { t!("layout-account-home") },
-                    Page::ACCOUNT,
-                ),
-                link(t!("layout-security"), Page::SECURITY),
-                link(t!("layout-activity"), Page::ACTIVITY),
-            ],
+            Frame::Employee => {
+                let home = if self.has_organisation { t!("layout-applications") } else { t!("layout-account-home") };
+                let vault = self.tools.iter().filter(|tool| is_tab(tool)).cloned();
+                let account =
+                    [link(t!("layout-security"), Page::SECURITY), link(t!("layout-activity"), Page::ACTIVITY)];
+                [link(home, Page::ACCOUNT)].into_iter().chain(vault).chain(account).collect()
+            }
             Frame::Site if self.lists_tools_in_header => return self.walkthrough_nav(),
             Frame::Site | Frame::Card | Frame::Bare | Frame::Console => Vec::new(),
         };
@@ -167,6 +166,11 @@ impl Document<'_> {
     }
 }
 
+/// Returns whether a tool has a tab in the top bar. The others are in the account menu.
+fn is_tab(tool: &Link) -> bool {
+    tool.path == Page::VAULT.path()
+}
+
 /// Returns the links to the optional features that a visitor, or somebody who is signed in, may use.
 pub fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -> Vec<Link> {
     let tools = [
@@ -206,6 +210,14 @@ pub fn render_document<V: IntoAny>(
     Owner::default().with(|| {
         provide_site(site);
         to_html(document(site, here, title.as_ref(), scripts, view().into_any()))
+    })
+}
+
+/// Renders markup without a session, which a script adds to a page.
+pub fn render_fragment<V: IntoAny>(site: &Site, view: impl FnOnce() -> V) -> String {
+    Owner::default().with(|| {
+        provide_site(site);
+        to_html(view().into_any())
     })
 }
 

@@ -1,0 +1,31 @@
+// @ts-check
+/** The cards of the locked page. It shows one at a time: `begin`, `secret` or `passkey`. */
+import { query, show, showOnly } from "./dom.js";
+import { hasPasskey } from "./remembered.js";
+import { local } from "./storage.js";
+
+/** Says that a vault has been unlocked in this browser. It reveals nothing else. */
+const USED = "used";
+
+/** @param {boolean} isUsed whether the page should expect somebody who has a vault */
+export function expectVault(isUsed) {
+  if (isUsed) local.write(USED, true);
+  else local.remove(USED);
+}
+
+/** Returns the card for the way in which this browser most likely unlocks its vault. */
+export function likelyCard() {
+  if (hasPasskey()) return "passkey";
+  return local.read(USED) || document.querySelector("[data-is-offline]") ? "secret" : "begin";
+}
+
+/** @param {string} card */
+export function showCard(card) {
+  showOnly(document, "data-if-passkey", hasPasskey() ? "yes" : "no");
+  show(card);
+}
+
+/** Moves the focus to the field or the main button of the card that is shown. */
+export function focusCard() {
+  query(HTMLElement, ".vault-card:not([hidden]) :is(.input, .filled)").focus();
+}

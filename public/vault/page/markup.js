@@ -1,0 +1,40 @@
+// @ts-check
+/**
+ * Loads the markup that only an unlocked vault needs, so that a locked page stays small. The page names it in
+ * `data-vault-markup`. Most modules in this folder look for their elements as they load, so import them after this.
+ */
+import { ApiError } from "../error.js";
+import { query } from "./dom.js";
+
+/** @type {Promise<void> | null} */
+let loading = null;
+
+/** Adds the markup to the page once. Throws ApiError `offline`, and tries again at the next call. */
+export function loadMarkup() {
+  loading ??= load().catch(() => {
+    loading = null;
+    throw new ApiError("offline");
+  });
+  return loading;
+}
+
+async function load() {
+  const response = await fetch(query(HTMLElement, "[data-vault-markup]").dataset.vaultMarkup ?? "");
+  if (!response.ok) throw new Error(`status ${response.status}`);
+  const template = document.createElement("template");
+  template.innerHTML = await response.text();
+
+  const stylesheet = query(HTMLLinkElement, "link[rel=stylesheet]", template.content);
+  document.head.append(...template.content.querySelectorAll("link"));
+  await new Promise((resolve, reject) => Object.assign(stylesheet, { onload: resolve, onerror: reject }));
+
+  for (const button of template.content.querySelectorAll('[data-press="leave"]'))
+    button.addEventListener("click", () => button.closest("dialog")?.close());
+  enableButtons(template.content);
+  query(HTMLElement, "main").append(template.content);
+}
+
+/** Shows the buttons of `copy.js` and `save.js` in markup that is new on the page. @param {ParentNode} root */
+export function enableButtons(root) {
+  for (const el of root.querySelectorAll("[data-copy], [data-download], [data-print]")) el.removeAttribute("hidden");
+}

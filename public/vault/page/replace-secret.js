@@ -1,0 +1,120 @@
+// @ts-check
+/** The dialogs that replace a vault's secret. `../replacement.js` explains why they can be interrupted at any step. */
+import { InputError } from "../error.js";
+import { identify, newUuid } from "../identity.js";
+import { beginReplacement, endReplacement, moveEntries } from "../replacement.js";
+import { Server } from "../server.js";
+import { Vault } from "../vault.js";
+import { confirm } from "./confirm.js";
+import { closed, dialog, onPress, query, showOnly } from "./dom.js";
+import { offerPasskey } from "./link.js";
+import { clearMessages, notify } from "./messages.js";
+import * as offline from "./offline.js";
+import { nameOf } from "./row.js";
+import { clearSecret, onSecret } from "./secret-form.js";
+import { vault, withVault } from "./session.js";
+import { oldEntriesOf, renderPasskeys } from "./settings.js";
+import { showSecret } from "./sheet.js";
+import { isShare } from "./sidebar.js";
+import { askAgain } from "./unlock.js";
+
+const enterDialog = dialog("enter-new-secret");
+const moveDialog = dialog("move");
+
+/** What the dialog that asks for the new secret does with its input. @type {((text: string) => Promise<void>) | null} */
+let onEntered = null;
+
+/**
+ * Leads the user to a new secret. Returns its vault, to which no entry has moved yet, or `null` if nothing has changed.
+ * @param {Vault} current
+ * @returns {Promise<Vault | null>}
+ */
+export async function chooseNewSecret(current) {
+  const question = dialog("replace");
+  query(HTMLElement, "[data-with-shares]", question).hidden = ![...current.entries, ...current.trashed].some(isShare);
+  query(HTMLElement, "[data-with-open2fa]", question).hidden = oldEntriesOf(current).length === 0;
+  if (!(await confirm("replace")) || !(await askAgain(current.uuid))) return null;
+
+  const secret = newUuid();
+  while (vault === current && (await showSecret(secret))) {
+    const next = await askForNewSecret(current, secret);
+    if (next !== "show-again") return next;
+  }
+  return null;
+}
+
+/**
+ * Has the user enter the new secret once, because no passkey knows it yet, and begins the replacement.
+ * @param {Vault} current
+ * @param {string} secret
+ */
+async function askForNewSecret(current, secret) {
+  /** @type {{ vault: Vault | null }} */
+  const begun = { vault: null };
+  onEntered = async (text) => {
+    if ((await identify(text)).uuid !== secret) throw new InputError("not-new-secret");
+    notify("opening");
+    const next = await Vault.open(secret, new Server(), await offline.store());
+    if (!enterDialog.open) return;
+    await beginReplacement(next, current.uuid);
+    begun.vault = next;
+    enterDialog.close();
+  };
+
+  clearSecret("enter-new-secret");
+  clearMessages();
+  enterDialog.showModal();
+  query(HTMLElement, ".input", enterDialog).focus();
+  const answer = await closed(enterDialog);
+  onEntered = null;
+  clearSecret("enter-new-secret");
+  return answer === "show-again" ? answer : begun.vault;
+}
+
+/**
+ * Moves the entries into the open vault, and says what was left. This also continues an interrupted replacement.
+ * @param {Vault} open
+ * @param {{ offersPasskey: boolean }} options whether the user has only just entered the new secret
+ */
+export async function finishReplacement(open, { offersPasskey }) {
+  let isMoved = false;
+  do {
+    showOnly(moveDialog, "data-state", "moving");
+    moveDialog.showModal();
+    await withVault(async () => {
+      await moveAndReport(open);
+      isMoved = true;
+    });
+    if (vault !== open) return;
+
+    // The user must see the result even if they have closed the dialog meanwhile.
+    showOnly(moveDialog, "data-state", isMoved ? "moved" : "failed");
+    if (!moveDialog.open) moveDialog.showModal();
+    query(HTMLElement, "[data-state]:not([hidden]) .button", moveDialog).focus();
+  } while ((await closed(moveDialog)) === "again");
+
+  query(HTMLElement, "[data-left-names]").replaceChildren();
+  if (vault !== open) return;
+  if (!isMoved) {
+    const retry = () => finishReplacement(open, { offersPasskey: false });
+    return notify("not-replaced", {}, { name: "retry", then: retry });
+  }
+
+  await withVault(() => endReplacement(open));
+  if (vault === open && offersPasskey) await offerPasskey(open.uuid);
+  await renderPasskeys();
+}
+
+/** @param {Vault} open */
+async function moveAndReport(open) {
+  const { previous, left = [] } = (await moveEntries(open, new Server())) ?? {};
+  if (previous) await (await offline.store())?.remove(previous);
+
+  const names = left.map((entry) => Object.assign(document.createElement("li"), { textContent: nameOf(entry) }));
+  query(HTMLElement, "[data-left-names]").replaceChildren(...names);
+  showOnly(moveDialog, "data-if-left", left.length > 0 ? "yes" : "no");
+}
+
+onSecret("enter-new-secret", async (text) => onEntered?.(text));
+onPress("show-new-secret-again", () => enterDialog.close("show-again"));
+onPress("move-again", () => moveDialog.close("again"));

@@ -1,0 +1,103 @@
+// @ts-check
+/** The settings of an open vault, except for replacing its secret. */
+import { showError } from "./actions.js";
+import { confirm } from "./confirm.js";
+import { copyOf, input, onPress, query, showOnly } from "./dom.js";
+import * as exporting from "./export.js";
+import { linkPasskey } from "./link.js";
+import { currentToken } from "./lock.js";
+import { notify, text } from "./messages.js";
+import * as offline from "./offline.js";
+import * as passkey from "./passkey.js";
+import { vault, withUnlock, withVault } from "./session.js";
+import { showSecret } from "./sheet.js";
+
+/** @typedef {import("../vault.js").Vault} Vault */
+/** @typedef {import("./passkey.js").Passkey} Passkey */
+
+const passkeys = query(HTMLElement, "[data-passkeys]");
+
+/** Returns the readable entries in the format of `open2fa`. @param {Vault} open */
+export const oldEntriesOf = ({ entries }) => entries.filter(({ format, error }) => format === "old" && !error);
+
+/** @param {Vault} open */
+export async function render(open) {
+  query(HTMLElement, "[data-old]").hidden = oldEntriesOf(open).length === 0;
+  input("offline").checked = (await offline.store()) !== null;
+}
+
+/** Loads and shows the passkeys of the account. */
+export async function renderPasskeys() {
+  const keys = await passkey.accountPasskeys().catch(() => undefined);
+  if (!vault) return;
+
+  const hadFocus = passkeys.contains(document.activeElement);
+  const state = keys === undefined ? "unknown" : keys === null ? "signed-out" : keys.length > 0 ? "some" : "none";
+  showOnly(document, "data-if-passkeys", state);
+  passkeys.replaceChildren(...(keys ?? []).map(rowOf));
+  if (hadFocus) query(HTMLElement, "#passkeys-heading").focus();
+}
+
+export function clear() {
+  passkeys.replaceChildren();
+}
+
+/** @param {Passkey} key */
+function rowOf(key) {
+  const row = copyOf("template[data-passkey-row]");
+  const name = key.name ?? "";
+  query(HTMLElement, "[data-name]", row).textContent = name;
+  showOnly(row, "data-if-linked", key.wrapped_vault_id ? "yes" : "no");
+
+  for (const [press, act] of Object.entries({ "use-passkey": use, "stop-using": stopUsing })) {
+    const button = query(HTMLElement, `[data-press="${press}"]`, row);
+    button.setAttribute("aria-label", text(press, { name }));
+    button.addEventListener("click", () => act(key));
+  }
+  return row;
+}
+
+/** Without the unlock, a passer-by could add a passkey of their own, and unlock the vault with that. @param {Passkey} key */
+function use(key) {
+  return withUnlock(async (open) => {
+    if (await linkPasskey([key], open.uuid).finally(renderPasskeys)) notify("passkey-added");
+  });
+}
+
+/** Accepts only the secret, so that nobody gives up their last way in. @param {Passkey} key */
+async function stopUsing(key) {
+  if (!(await confirm("stop-using", key.name))) return;
+  await withUnlock(async () => {
+    await passkey.removeLink(key).finally(renderPasskeys);
+    notify("passkey-removed");
+  }, "secret-only");
+}
+
+/** @param {Vault} open */
+async function turnOfflineOn(open) {
+  const token = currentToken();
+  await offline.turnOn(open);
+  // Without an account there are no passkeys, and the vault secret opens the copy.
+  const keys = await passkey.linkedPasskeys().catch(() => null);
+  if (keys) passkey.remember(keys, token);
+  notify("offline-on");
+}
+
+/** @param {Vault} open */
+async function turnOfflineOff(open) {
+  await open.copyTo(null);
+  await offline.turnOff();
+  notify("offline-off");
+}
+
+/** @param {Vault} open */
+async function convertAll(open) {
+  const old = oldEntriesOf(open);
+  await open.convert(old);
+  notify("converted", { n: old.length });
+}
+
+onPress("reveal-secret", () => withUnlock((open) => void showSecret(open.uuid).catch(showError)));
+onPress("show-export", exporting.open);
+onPress("convert-all", () => withVault(convertAll));
+input("offline").addEventListener("change", () => withVault(input("offline").checked ? turnOfflineOn : turnOfflineOff));

@@ -1,0 +1,116 @@
+// @ts-check
+/**
+ * Replaces the secret of a vault. Both ids and both keys come from the secret, so every entry has to move to a new
+ * vault, in several requests, and the tab may be closed after any of them.
+ *
+ * The first request therefore stores a marker in the new vault, which holds the old secret. Any page that unlocks the
+ * new vault and finds the marker moves whatever has not been moved yet. So either the new secret unlocks nothing and the
+ * old vault is untouched, or the new secret leads to all entries. The old vault never learns the new secret.
+ */
+import { ApiError } from "./error.js";
+import { newUuid } from "./identity.js";
+import { sealOld } from "./old.js";
+import { same } from "./otp.js";
+import { seal } from "./sealed.js";
+import { Vault } from "./vault.js";
+
+/**
+ * @typedef {import("./contents.js").Contents} Contents
+ * @typedef {import("./entries.js").Entry} Entry
+ * @typedef {import("./identity.js").Identity} Identity
+ * @typedef {import("./server.js").Server} Server
+ */
+
+/**
+ * Stores the marker, unless an earlier attempt has. Throws ApiError.
+ * @param {Vault} vault the vault of the new secret
+ * @param {string} oldSecret
+ */
+export function beginReplacement(vault, oldSecret) {
+  return vault.withContents(async (contents) => {
+    if (contents.marker) return;
+    const marker = await seal(vault.identity.own, {
+      v: 2,
+      id: newUuid(),
+      rev: 1,
+      type: "replacement",
+      secret: oldSecret,
+    });
+    await contents.send("own", [{ enc_secret: marker }]);
+  });
+}
+
+/**
+ * Copies the entries of the old vault, reads the copies back, and deletes the originals that are equal to their copies.
+ * Throws ApiError, after which it can be called again.
+ * @param {Vault} vault the vault of the new secret
+ * @param {Server} server
+ * @returns {Promise<{ previous: Identity, left: Entry[] } | null>} `left`: the entries that are still under the old
+ * secret, because they cannot be read, do not fit, or were changed by another device. `null` if there is no marker.
+ */
+export function moveEntries(vault, server) {
+  return vault.withContents(async (target) => {
+    const previousSecret = target.marker?.previousSecret;
+    if (!previousSecret) return null;
+
+    const source = await Vault.open(previousSecret, server);
+    const originals = [...source.trashed, ...source.newestFirst.reverse()];
+    await copy(originals, target, vault.identity).catch(ignoreFullStorage);
+
+    await target.load();
+    const copies = byIdentity(target.entries);
+    const copied = originals.filter((entry) => isEqual(entry, copies.get(identityOf(entry))));
+    await source.withContents((contents) => contents.remove(copied));
+
+    await source.reload();
+    return { previous: source.identity, left: [...source.entries, ...source.trashed] };
+  });
+}
+
+/** Deletes the marker. Call this only after the user has seen what was left. @param {Vault} vault */
+export async function endReplacement(vault) {
+  await vault.withContents((contents) => contents.remove(contents.marker ? [contents.marker] : []));
+}
+
+/**
+ * Stores the readable entries that the new vault does not have yet, each in its own format. It overwrites nothing,
+ * because somebody who has the old secret can still change the originals.
+ * @param {Entry[]} originals
+ * @param {Contents} target
+ * @param {Identity} identity
+ */
+async function copy(originals, target, { own, old }) {
+  const copies = byIdentity(target.entries);
+  const ours = [];
+  const theirs = [];
+  for (const entry of originals) {
+    const { item, format, name, id, rev, trashedOn, unknown } = entry;
+    if (!item || copies.has(identityOf(entry))) continue;
+    if (format === "old") theirs.push({ enc_secret: await sealOld(old, item.secret), name });
+    else ours.push({ enc_secret: await seal(own, { v: 2, id, rev, ...item, trashedOn, unknown }), name: null });
+  }
+
+  const [last] = ours.splice(target.room);
+  await target.send("own", ours);
+  await target.send("old", theirs);
+  // In a full vault, the last entry takes the marker's place. Every entry has been copied by then.
+  if (last && target.marker) await target.put("own", target.marker.blob, last);
+}
+
+/** What does not fit stays under the old secret, and is reported as left. @param {unknown} error */
+function ignoreFullStorage(error) {
+  if (!(error instanceof ApiError && error.kind === "full")) throw error;
+}
+
+/** Returns what an entry has in common with its copy, even after one of them is edited. @param {Entry} entry */
+const identityOf = ({ format, id, item }) => (format === "own" ? id : item?.secret);
+
+/** @param {readonly Entry[]} entries */
+const byIdentity = (entries) => new Map(entries.filter(({ item }) => item).map((entry) => [identityOf(entry), entry]));
+
+/** @param {Entry} original @param {Entry | undefined} copy */
+function isEqual(original, copy) {
+  if (!original.item || !copy?.item) return false;
+  const restOf = (/** @type {Entry} */ { name, trashedOn, unknown }) => JSON.stringify([name, trashedOn, unknown]);
+  return same(original.item, copy.item) && restOf(original) === restOf(copy);
+}
