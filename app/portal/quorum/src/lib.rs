@@ -11,7 +11,7 @@
 //! | `shamir`, `search` | secret sharing, and finding forged shares |
 //! | `deal`, `drill` | creating shares, and proving possession of one |
 //! | `records` | the stored session, and which shares count in it |
-//! | `requester` | the account behind a request |
+//! | `participant` | the account that makes a request or responds to it |
 //! | `tables` | the keys of all records and rate limits |
 //! | `service` | use cases and their rate limits |
 //! | `pages`, `api` | HTML and JSON routes |
@@ -31,11 +31,11 @@ mod deal;
 mod drill;
 mod error;
 mod pages;
+mod participant;
 mod pasted;
 mod paths;
 mod recipient;
 mod records;
-mod requester;
 mod search;
 mod service;
 mod shamir;
@@ -49,9 +49,9 @@ pub use error::{QuorumRefusal, UseCaseError};
 pub use pages::events::Streams;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
+pub use participant::Participant;
 pub use pasted::is_armored;
 pub use postern_core::model::{DrillId, QuorumId as SessionId};
-pub use requester::Requester;
 pub use service::{
     MAX_SHARES, NewQuorumSession, Quorum, QuorumSessionRequest, RedealRequest, ShareStatus, SubmittedShare,
 };

@@ -20,7 +20,7 @@ use zeroize::Zeroizing;
 
 use super::deal::ShareSet;
 use super::error::{QuorumRefusal, Result};
-use super::requester::Requester;
+use super::participant::Participant;
 use super::search::{self, Candidate};
 use super::shamir;
 use super::share::{Group, Share, ShareError};
@@ -46,7 +46,7 @@ pub(super) struct Session {
     pub reason: String,
     /// The account that started the session. `None` for an anonymous requester, and in records from Postern 0.2.0.
     #[serde(default)]
-    pub requester: Option<Requester>,
+    pub requester: Option<Participant>,
     /// The proposal to replace the shares with new ones. `None` if the session requests TOTP codes.
     pub redeal: Option<Redeal>,
     /// When the session was created. `None` in records from Postern 0.2.0, which did not store the time.

@@ -1,18 +1,20 @@
 //! The quorum session of a signed-in requester ends when the requester's access is revoked.
 
 use age::x25519::Identity;
-use postern_quorum::{NewQuorumSession, QuorumRefusal, QuorumSessionRequest, RedealRequest, Requester, SubmittedShare};
+use postern_quorum::{
+    NewQuorumSession, Participant, QuorumRefusal, QuorumSessionRequest, RedealRequest, SubmittedShare,
+};
 
 use super::setup::HOUR;
 use crate::harness::accounts::{email_account, report_latest};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, network};
 
-async fn identify(visitor: &Visitor) -> Requester {
+async fn identify(visitor: &Visitor) -> Participant {
     let state = visitor.app.portal.identity.sessions.load_state(&visitor.context).await.done();
-    Requester::new(&state).done()
+    Participant::new(&state).done()
 }
 
-const fn request<'a>(requester: &'a Requester, share: &'a str) -> QuorumSessionRequest<'a> {
+const fn request<'a>(requester: &'a Participant, share: &'a str) -> QuorumSessionRequest<'a> {
     QuorumSessionRequest {
         requester: Some(requester),
         share,

@@ -6,7 +6,7 @@ use postern_web::api::prelude::*;
 use super::body::JsonOrForm;
 use super::problems::{PrivateKeyAuth, QuorumJoin, QuorumRequest, QuorumResult, QuorumRoute};
 use crate::error::QuorumRefusal;
-use crate::requester::Requester;
+use crate::participant::Participant;
 use crate::service::{Code, Quorum, QuorumSessionRequest, ShareStatus, SubmittedShare};
 
 /// The default duration of a session, in seconds.
@@ -93,7 +93,7 @@ async fn start_session(
     creator: Creator,
     JsonOrForm(AskTogether { first_share, reason, ttl, shares, threshold }): JsonOrForm<AskTogether>,
 ) -> ApiResult<Json<QuorumSession>> {
-    let requester = Requester::identify(&creator, quorum.backend.settings.features.quorum).await?;
+    let requester = Participant::identify(&creator, quorum.backend.settings.features.quorum).await?;
     let share = first_share.expose();
     let secs = ttl.unwrap_or(DEFAULT_TTL_SECS);
 

@@ -8,7 +8,7 @@ use super::body::JsonOrForm;
 use super::problems::QuorumDeal;
 use crate::deal::{Deal, ShareSet};
 use crate::error::QuorumRefusal;
-use crate::requester::Requester;
+use crate::participant::Participant;
 use crate::service::Quorum;
 
 pub(super) fn routes() -> ApiRouter<Quorum> {
@@ -100,7 +100,7 @@ async fn deal(
     creator: Creator,
     JsonOrForm(request): JsonOrForm<DealShares>,
 ) -> ApiResult<Json<DealtShares>> {
-    let requester = Requester::identify(&creator, quorum.backend.settings.features.quorum).await?;
+    let requester = Participant::identify(&creator, quorum.backend.settings.features.quorum).await?;
     let DealShares { secret_key: secret, shares: size, threshold, recipients, purpose, note } = request;
     if note.is_some_and(|note| display_name(&note, 200).is_err()) {
         return Err(QuorumRefusal::InvalidNote.into());

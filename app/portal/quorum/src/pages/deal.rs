@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{QR_SCRIPT, QrButtons, SiteInfo, script_path};
-use super::form::{Field, FormError, client_network, current_requester, parse_lines, parse_names, parse_number};
+use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
 use super::shares::{self, ShareCards, SharesView};
 use crate::deal::{Deal, display_purpose};
 use crate::error::QuorumRefusal;
@@ -70,7 +70,7 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let secret = form.key.text().to_owned().into();
     let purpose = form.purpose.text();
     let deal = Deal { secret, size, threshold, recipients: parse_lines(&form.ages), purpose: purpose.to_owned() };
-    let requester = current_requester().await?;
+    let requester = current_participant().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {
         Ok(share_set) => {
             SharesView::new(share_set, threshold, names, None).with_purpose(display_purpose(purpose)).reply()

@@ -13,7 +13,7 @@ use postern_web::ui::prelude::*;
 
 use crate::deal::{MAX_NAME_CHARS, parse_label};
 use crate::error::{QuorumRefusal, UseCaseError};
-use crate::requester::Requester;
+use crate::participant::Participant;
 use crate::share::ShareError;
 use crate::shared_secret::SecretError;
 
@@ -23,9 +23,9 @@ pub async fn client_network() -> UiResult<Network> {
 
 /// Returns the signed-in account, or `None` for an anonymous visitor. Fails for a visitor if `features.quorum` requires
 /// an account.
-pub async fn current_requester() -> UiResult<Option<Requester>> {
+pub async fn current_participant() -> UiResult<Option<Participant>> {
     let creator = extract::<Creator>().await?;
-    Ok(Requester::identify(&creator, site().features().quorum).await?)
+    Ok(Participant::identify(&creator, site().features().quorum).await?)
 }
 
 /// Returns the id in the path of the request; `None` if it is malformed.

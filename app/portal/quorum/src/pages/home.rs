@@ -6,7 +6,7 @@ use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
 use url::Url;
 
-use super::form::{Field, FormError, client_network, current_requester};
+use super::form::{Field, FormError, client_network, current_participant};
 use super::own_requests::{self, OwnRequests};
 use super::session::redirect_to_new_session;
 use super::trial::Trial;
@@ -49,7 +49,7 @@ async fn try_sample() -> UiResult {
     let quorum = TrySample::state();
 
     let network = client_network().await?;
-    let requester = current_requester().await?;
+    let requester = current_participant().await?;
 
     let error = match Trial::begin(&quorum, network, requester.as_ref()).await {
         Ok((trial, session)) => return Ok(trial.save(session.id, redirect_to_new_session(&session))),

@@ -7,10 +7,10 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{HomeLink, QR_SCRIPT, QrButtons, RequestedBy};
-use super::form::{Field, FormError, client_network, current_requester, parse_lines, parse_names, parse_number};
+use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
 use super::session::redirect_to_new_session;
+use crate::participant::Participant;
 use crate::paths;
-use crate::requester::Requester;
 use crate::service::{Quorum, QuorumSessionRequest, RedealRequest};
 
 const SCRIPTS: &[&str] = &["countdown.js", QR_SCRIPT];
@@ -24,11 +24,11 @@ pub fn routes() -> Router<Quorum> {
 }
 
 async fn load_code_request(_: QuorumCreator) -> UiResult {
-    Ok(code_request_reply(RequestForm::initial("3600"), current_requester().await?, None))
+    Ok(code_request_reply(RequestForm::initial("3600"), current_participant().await?, None))
 }
 
 async fn load_redeal(_: QuorumCreator) -> UiResult {
-    Ok(redeal_reply(RequestForm::initial("86400"), current_requester().await?, None))
+    Ok(redeal_reply(RequestForm::initial("86400"), current_participant().await?, None))
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -49,7 +49,7 @@ impl RequestForm {
         Self { lifetime: duration_secs.into(), threshold: "3".into(), ..Self::default() }
     }
 
-    fn session<'a>(&'a self, requester: Option<&'a Requester>) -> QuorumSessionRequest<'a> {
+    fn session<'a>(&'a self, requester: Option<&'a Participant>) -> QuorumSessionRequest<'a> {
         let ttl_secs = parse_number(&self.lifetime);
         QuorumSessionRequest {
             requester,
@@ -67,7 +67,7 @@ async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
     let quorum = RequestCodes::state();
 
     let network = client_network().await?;
-    let requester = current_requester().await?;
+    let requester = current_participant().await?;
     Ok(match quorum.begin_session(network, form.session(requester.as_ref())).await {
         Ok(session) => redirect_to_new_session(&session),
         Err(error) => code_request_reply(form, requester, Some(FormError::from_use_case(error)?)),
@@ -80,7 +80,7 @@ async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
     let quorum = RequestRedeal::state();
 
     let network = client_network().await?;
-    let requester = current_requester().await?;
+    let requester = current_participant().await?;
     let threshold = parse_number(&form.threshold);
     let recipients = parse_lines(&form.ages);
     let Some(names) = parse_names(&form.names) else {
@@ -93,14 +93,14 @@ async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
     })
 }
 
-fn code_request_reply(form: RequestForm, requester: Option<Requester>, error: Option<FormError>) -> Reply {
+fn code_request_reply(form: RequestForm, requester: Option<Participant>, error: Option<FormError>) -> Reply {
     let address = requester.and_then(|requester| requester.address);
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
     let page = view! { <CodeRequestPage form address error /> };
     Reply::page(t!("quorum-task-ask"), SCRIPTS, page).status(status)
 }
 
-fn redeal_reply(form: RequestForm, requester: Option<Requester>, error: Option<FormError>) -> Reply {
+fn redeal_reply(form: RequestForm, requester: Option<Participant>, error: Option<FormError>) -> Reply {
     let address = requester.and_then(|requester| requester.address);
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
     Reply::page(t!("quorum-redeal-title"), SCRIPTS, view! { <RedealPage form address error /> }).status(status)

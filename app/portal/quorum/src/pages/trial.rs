@@ -9,8 +9,8 @@ use postern_web::ui::prelude::*;
 
 use crate::deal::Deal;
 use crate::error::Result;
+use crate::participant::Participant;
 use crate::paths;
-use crate::requester::Requester;
 use crate::service::{NewQuorumSession, Progress, Quorum, QuorumSessionRequest};
 use crate::share::Share;
 
@@ -35,7 +35,7 @@ impl Trial {
     pub async fn begin(
         quorum: &Quorum,
         network: Network,
-        requester: Option<&Requester>,
+        requester: Option<&Participant>,
     ) -> Result<(Self, NewQuorumSession)> {
         let deal = Deal { secret: KEY.to_owned().into(), size: SIZE, threshold: THRESHOLD, ..Deal::default() };
         let shares = quorum.deal(network, requester, deal).await?.shares;

@@ -7,13 +7,13 @@ use postern_identity::audit::{Action, Actor, AuditValue};
 use super::Quorum;
 use crate::deal::display_purpose;
 use crate::error::Result;
+use crate::participant::Participant;
 use crate::records::Session;
-use crate::requester::Requester;
 
 /// The fields of one audit event. Empty fields are not recorded.
 #[derive(Default)]
 pub(super) struct AuditFacts<'a> {
-    pub requester: Option<&'a Requester>,
+    pub requester: Option<&'a Participant>,
     pub prefix: String,
     pub fingerprint: String,
     pub purpose: &'a str,

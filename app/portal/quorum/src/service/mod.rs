@@ -18,9 +18,9 @@ use postern_identity::audit::{Action, AuditLog};
 use self::audit::AuditFacts;
 use super::deal::{Deal, ShareSet, display_purpose, parse_label};
 use super::error::{QuorumRefusal, Result};
+use super::participant::Participant;
 use super::pasted::normalize_armor;
 use super::records::{Redeal, Session};
-use super::requester::Requester;
 use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
 use super::tables;
@@ -73,7 +73,7 @@ const SESSION_WRONG_KEY_LIMIT: Window = Window::new(20, TEN_MINUTES);
 #[derive(Clone, Copy, Debug)]
 pub struct QuorumSessionRequest<'a> {
     /// The account that starts the session, or `None` for an anonymous visitor.
-    pub requester: Option<&'a Requester>,
+    pub requester: Option<&'a Participant>,
     /// The requester's own share, as `PREFIX$INDEX$DATA`.
     pub share: &'a str,
     /// The duration of the session in seconds, 60 to 86,400.
@@ -207,7 +207,7 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the parameters are invalid or the network is rate limited.
-    pub async fn deal(&self, network: Network, requester: Option<&Requester>, deal: Deal) -> Result<ShareSet> {
+    pub async fn deal(&self, network: Network, requester: Option<&Participant>, deal: Deal) -> Result<ShareSet> {
         self.check_network_limit(&SPLIT_LIMIT, network).await?;
         // Enforce the configured maximum number of shares. A number above 255 is left for `Deal::split` to reject.
         self.check_size(u8::try_from(deal.size).unwrap_or_default().into())?;

@@ -357,7 +357,7 @@ async fn address_set_by_an_admin_opens_nothing_until_an_email_code_proves_it() {
     assert!(bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.is_err());
     let refused = portal.mfa_api.keep_owned(&bob.context, "").await;
     assert!(matches!(refused, Err(UseCaseError::Refused(MfaApiRefusal::AddressNotProved))), "{refused:?}");
-    assert_eq!(postern_quorum::Requester::new(&state).done().address, None);
+    assert_eq!(postern_quorum::Participant::new(&state).done().address, None);
 
     bob.verify_address(BOB).await;
     assert!(

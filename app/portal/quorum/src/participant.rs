@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 /// The account that split a secret or started a quorum session. Custodians see its email address and not its name,
 /// because a name is easy to fake.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Requester {
+pub struct Participant {
     /// The account as the audit log records it.
     pub(crate) actor: Actor,
     /// The account's email address, or `None` if the address is not verified.
@@ -21,7 +21,7 @@ pub struct Requester {
     sign_in_epoch: Option<u64>,
 }
 
-impl Requester {
+impl Participant {
     /// Returns the signed-in account, or `None` for an anonymous visitor. Fails for a visitor if `availability`
     /// requires an account.
     pub(crate) async fn identify(creator: &Creator, availability: Availability) -> Result<Option<Self>> {
@@ -30,7 +30,7 @@ impl Requester {
         state.as_deref().map(Self::new).transpose()
     }
 
-    /// Creates a `Requester` for the account that is signed in to this browser session.
+    /// Creates a `Participant` for the account that is signed in to this browser session.
     ///
     /// # Errors
     ///
