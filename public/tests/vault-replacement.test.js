@@ -187,3 +187,16 @@ test("full vault moves, although the marker needs a place of its own", async () 
   const vault = await open(server, NEW);
   assert.deepEqual([contentsOf(vault).length, vault.isReplacing], [1001, false]);
 });
+
+test("full vault keeps its marker until the originals are deleted", async () => {
+  const { server } = await serverWithVault(1000);
+  const vault = await open(server, NEW);
+  await beginReplacement(vault, OLD);
+  const withoutDeletes = (/** @type {string} */ url, /** @type {RequestInit} */ request) =>
+    request.method === "DELETE" ? Promise.reject(new TypeError("offline")) : server.fetch(url, request);
+
+  await assert.rejects(moveEntries(vault, new Server(withoutDeletes)));
+
+  assert.deepEqual(await finish(server, await open(server, NEW)), []);
+  assert.deepEqual(contentsOf(await open(server, OLD)), []);
+});

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Replaces the secret of a vault. Both ids and both keys come from the secret, so every entry has to move to a new
+ * Replaces the secret of a vault. The id and the key of each format come from the secret, so every entry has to move to a new
  * vault, in several requests, and the tab may be closed after any of them.
  *
  * The first request therefore stores a marker in the new vault, which holds the old secret. Any page that unlocks the
@@ -54,13 +54,22 @@ export function moveEntries(vault, server) {
     if (!previousSecret) return null;
 
     const source = await Vault.open(previousSecret, server);
-    const originals = [...source.trashed, ...source.newestFirst.reverse()];
-    await copy(originals, target, vault.identity).catch(ignoreFullStorage);
+    let originals = [...source.trashed, ...source.newestFirst.reverse()];
+    const removeCopied = async () => {
+      await target.load();
+      const copies = byMatchKey(target.entries);
+      const copied = originals.filter((entry) => isEqual(entry, copies.get(matchKeyOf(entry))));
+      originals = originals.filter((entry) => !copied.includes(entry));
+      await source.withContents((contents) => contents.remove(copied));
+    };
 
-    await target.load();
-    const copies = byIdentity(target.entries);
-    const copied = originals.filter((entry) => isEqual(entry, copies.get(identityOf(entry))));
-    await source.withContents((contents) => contents.remove(copied));
+    const overflow = await copy(originals, target, vault.identity).catch(ignoreFullStorage);
+    await removeCopied();
+    // In a full vault, the last entry takes the marker's place, once no other entry needs the marker any more.
+    if (overflow && target.marker) {
+      await target.put("own", target.marker.blob, overflow);
+      await removeCopied();
+    }
 
     await source.reload();
     return { previous: source.identity, left: [...source.entries, ...source.trashed] };
@@ -74,27 +83,26 @@ export async function endReplacement(vault) {
 
 /**
  * Stores the readable entries that the new vault does not have yet, each in its own format. It overwrites nothing,
- * because somebody who has the old secret can still change the originals.
+ * because somebody who has the old secret can still change the originals. Returns the first entry that did not fit.
  * @param {Entry[]} originals
  * @param {Contents} target
  * @param {Identity} identity
  */
 async function copy(originals, target, { own, old }) {
-  const copies = byIdentity(target.entries);
-  const ours = [];
-  const theirs = [];
+  const copies = byMatchKey(target.entries);
+  const inOwnFormat = [];
+  const forOpen2fa = [];
   for (const entry of originals) {
     const { item, format, name, id, rev, trashedOn, unknown } = entry;
-    if (!item || copies.has(identityOf(entry))) continue;
-    if (format === "old") theirs.push({ enc_secret: await sealOld(old, item.secret), name });
-    else ours.push({ enc_secret: await seal(own, { v: 2, id, rev, ...item, trashedOn, unknown }), name: null });
+    if (!item || copies.has(matchKeyOf(entry))) continue;
+    if (format === "old") forOpen2fa.push({ enc_secret: await sealOld(old, item.secret), name });
+    else inOwnFormat.push({ enc_secret: await seal(own, { v: 2, id, rev, ...item, trashedOn, unknown }), name: null });
   }
 
-  const [last] = ours.splice(target.room);
-  await target.send("own", ours);
-  await target.send("old", theirs);
-  // In a full vault, the last entry takes the marker's place. Every entry has been copied by then.
-  if (last && target.marker) await target.put("own", target.marker.blob, last);
+  const [overflow] = inOwnFormat.splice(target.room);
+  await target.send("own", inOwnFormat);
+  await target.send("old", forOpen2fa);
+  return overflow;
 }
 
 /** What does not fit stays under the old secret, and is reported as left. @param {unknown} error */
@@ -103,10 +111,10 @@ function ignoreFullStorage(error) {
 }
 
 /** Returns what an entry has in common with its copy, even after one of them is edited. @param {Entry} entry */
-const identityOf = ({ format, id, item }) => (format === "own" ? id : item?.secret);
+const matchKeyOf = ({ format, id, item }) => (format === "own" ? id : item?.secret);
 
 /** @param {readonly Entry[]} entries */
-const byIdentity = (entries) => new Map(entries.filter(({ item }) => item).map((entry) => [identityOf(entry), entry]));
+const byMatchKey = (entries) => new Map(entries.filter(({ item }) => item).map((entry) => [matchKeyOf(entry), entry]));
 
 /** @param {Entry} original @param {Entry | undefined} copy */
 function isEqual(original, copy) {

@@ -180,3 +180,37 @@ function interruptAt(page: Page, last: number): Promise<void> {
     });
   });
 }
+
+test("secret is not replaced once another device has moved the entries away", SLOW, async ({ visitor, newVisitor }) => {
+  const { vault } = visitor;
+  const secret = await createVault(visitor);
+  const { vault: otherDevice } = await newVisitor();
+  await otherDevice.open();
+  await otherDevice.openWith(secret);
+  await otherDevice.chooseNewSecret();
+  await vault.chooseNewSecret();
+  await vault.clickButton("Replace secret", vault.dialog);
+  await expect(vault.dialog.getByText("All your entries have moved")).toBeVisible();
+
+  await otherDevice.clickButton("Replace secret", otherDevice.dialog);
+
+  await otherDevice.expectStatus("This vault is empty.");
+});
+
+test("passkey that a passer-by adds after a replacement is not offered the new secret", SLOW, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await createVault(visitor);
+  await vault.chooseNewSecret();
+  await vault.clickButton("Replace secret", vault.dialog);
+  await expect(vault.dialog.getByText("All your entries have moved")).toBeVisible();
+  const passerBy = await visitor.newTab();
+  await SecurityKey.plugIn(passerBy.page, { ...KINDS["this device"], hasPrf: true });
+  await passerBy.signInByEmail("eve@example.org");
+  await passerBy.addKey();
+
+  await vault.clickButton("Done");
+
+  // The list of passkeys is loaded only after an offer has been answered.
+  await expect(page.locator('[data-press="use-passkey"]')).toHaveCount(1);
+  await expect(vault.dialog).toBeHidden();
+});

@@ -27,14 +27,18 @@ export async function linkPasskey(keys, secret) {
 /** Nothing is lost with an empty vault, such as that of a replaced secret. @param {string} secret */
 const isEmpty = async (secret) => (await Vault.open(secret, new Server())).isNew;
 
+/** Returns the passkeys that `offerPasskey` can offer. */
+export const passkeysToOffer = () => accountPasskeys().catch(() => null);
+
 /**
- * Offers to unlock a vault with a passkey from now on, if the user is signed in and has one. Call this only directly
- * after the user has shown that they have the secret.
+ * Offers to unlock a vault with a passkey from now on, if the user is signed in and has one.
  * @param {string} secret
+ * @param {Promise<import("./passkey.js").Passkey[] | null>} [offered] must have been requested directly after the user
+ * showed that they have the secret. A passer-by could otherwise add a passkey of their own in between.
  */
-export async function offerPasskey(secret) {
+export async function offerPasskey(secret, offered = passkeysToOffer()) {
   const token = currentToken();
-  const keys = await accountPasskeys().catch(() => null);
+  const keys = await offered;
   if (!keys?.length || isTokenGone(token)) return;
 
   const modal = dialog("offer");

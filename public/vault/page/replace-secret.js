@@ -7,7 +7,7 @@ import { Server } from "../server.js";
 import { Vault } from "../vault.js";
 import { confirm } from "./confirm.js";
 import { closed, dialog, onPress, query, showOnly } from "./dom.js";
-import { offerPasskey } from "./link.js";
+import { offerPasskey, passkeysToOffer } from "./link.js";
 import { clearMessages, notify } from "./messages.js";
 import * as offline from "./offline.js";
 import { nameOf } from "./row.js";
@@ -54,6 +54,9 @@ async function askForNewSecret(current, secret) {
   onEntered = async (text) => {
     if ((await identify(text)).uuid !== secret) throw new InputError("not-new-secret");
     notify("opening");
+    // If another device has replaced the secret first, the entries are under its new secret and cannot move to this one.
+    await current.reload();
+    if (current.wasEmptied) throw new InputError("emptied");
     const next = await Vault.open(secret, new Server(), await offline.store());
     if (!enterDialog.open) return;
     await beginReplacement(next, current.uuid);
@@ -77,6 +80,7 @@ async function askForNewSecret(current, secret) {
  * @param {{ offersPasskey: boolean }} options whether the user has only just entered the new secret
  */
 export async function finishReplacement(open, { offersPasskey }) {
+  const offered = offersPasskey ? passkeysToOffer() : null;
   let isMoved = false;
   do {
     showOnly(moveDialog, "data-state", "moving");
@@ -101,7 +105,7 @@ export async function finishReplacement(open, { offersPasskey }) {
   }
 
   await withVault(() => endReplacement(open));
-  if (vault === open && offersPasskey) await offerPasskey(open.uuid);
+  if (vault === open && offered) await offerPasskey(open.uuid, offered);
   await renderPasskeys();
 }
 
