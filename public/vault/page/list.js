@@ -12,8 +12,11 @@ import { Row, USUAL_PERIOD, drawRing } from "./row.js";
 /** @typedef {import("../vault.js").Entry} Entry */
 /** @typedef {import("../vault.js").Vault} Vault */
 
-/** The number of rows that are added in one frame. They fill the first screen of a laptop. */
+/** The number of rows with which a list begins. They fill the first screen of a laptop. */
 const BATCH = 14;
+
+/** How many rows are added in any later frame. They fill the screen of a phone, and a keystroke may wait for them. */
+const ROWS_PER_FRAME = 7;
 
 /** How far below the screen rows are rendered. The distance is short in a search, where each keystroke replaces the rows. */
 const LOOKAHEAD = { browsing: "6000px", searching: "200px" };
@@ -150,10 +153,22 @@ export class List {
   search(term) {
     this.#term = term;
     this.#filter();
-    this.#render(BATCH);
-
     this.#stopWatchingEnd();
+    this.#fillScreen();
     this.#typingTimer = setTimeout(() => this.#watchEnd(), TYPING_PAUSE_MS);
+  }
+
+  /** Shows the first matches. If many of their rows are new, the best ones come first, and the others a frame later. */
+  #fillScreen() {
+    const missing = this.#matches.slice(0, BATCH).filter(({ key }) => !this.#rows.get(key)?.element.isConnected);
+    const postponed = missing[ROWS_PER_FRAME];
+    this.#render(postponed ? this.#matches.indexOf(postponed) : BATCH);
+    if (!postponed) return;
+
+    const matches = this.#matches;
+    requestAnimationFrame(() =>
+      setTimeout(() => matches === this.#matches && this.#render(Math.max(BATCH, this.#elements.length))),
+    );
   }
 
   #filter() {
@@ -200,7 +215,7 @@ export class List {
     this.#endObserver = new IntersectionObserver(
       (changes) => {
         if (!changes.some(({ isIntersecting }) => isIntersecting)) return;
-        this.#render(this.#elements.length + BATCH);
+        this.#render(this.#elements.length + ROWS_PER_FRAME);
         this.#watchEnd();
       },
       { rootMargin },
