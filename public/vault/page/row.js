@@ -115,7 +115,8 @@ export class Row {
 
     if (otp?.type === "hotp") this.#find("next-press").setAttribute("aria-label", text("press", { name: this.name }));
     // The page for a request finds the share by this id, once the user has unlocked the vault there.
-    if (item?.type === "share") this.requestLink.hash = entry.id;
+    const [path] = (this.requestLink.getAttribute("href") ?? "").split("#");
+    if (item?.type === "share") this.requestLink.setAttribute("href", `${path}#${entry.id}`);
   }
 
   /** @param {string} code */
