@@ -130,7 +130,7 @@ test("passkey works with a provider that refuses evalByCredential, and says if i
   await vault.lock();
   await page.evaluate(() => (location.hash = "other-browser"));
   await vault.clickButton("Unlock with your passkey");
-  await vault.expectStatus("gave another answer in this browser", "Use your vault secret here.");
+  await vault.expectStatus("can’t unlock your vault in this browser", "Use your vault secret here.");
 });
 
 test("offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {

@@ -34,7 +34,6 @@ pub fn ImportDialog() -> impl IntoView {
 }
 
 #[component]
-#[expect(clippy::disallowed_methods, reason = "the textarea is empty")]
 fn LinksField() -> impl IntoView {
     view! {
         <div class="field">
