@@ -32,9 +32,9 @@ test("after a sign-out, Back shows the vault locked and the browser keeps nothin
   await signIn(browser, portal.origin);
   await browser.waitForText("Your account has been created.");
   await createVault(browser, portal.origin);
-  await browser.press("More");
+  await browser.press("Settings");
   await browser.tick("Use offline on this device");
-  await expect.poll(() => storage(browser)).toEqual({ local: 1, databases: 1, caches: 1 });
+  await expect.poll(() => storage(browser)).toEqual({ local: 2, databases: 1, caches: 1 });
   expect(await browser.run("return document.cookie")).toMatch(/^__Host-postern-vault=/);
 
   await signOut(browser);

@@ -81,7 +81,7 @@ export class Browser {
   }
 
   async tick(label: string) {
-    await this.click(`//label[normalize-space()='${label}']`);
+    await this.click(`//input[@aria-label='${label}']`);
   }
 
   /** Replaces the text in the field with this label. */
