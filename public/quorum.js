@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Updates the page of a quorum session. `#live[data-events]` names the stream that reports every change. The requester's
- * page (`data-whole`) is reloaded, because there may be a code. On a custodian's page only the changed sentence is
+ * page (`data-reloads`) is reloaded, because there may be a code. On a custodian's page only the list of people is
  * replaced, because the custodian may be typing.
  */
 
@@ -11,11 +11,11 @@
  * @param {boolean} unchanged whether the event describes the state that the page already shows
  * @param {boolean} fullPage whether the page is reloaded at every change
  * @param {boolean} typing whether a field has been filled in
- * @returns {"nothing" | "reload" | "sentence"}
+ * @returns {"nothing" | "reload" | "people"}
  */
 export function actionFor(state, unchanged, fullPage, typing) {
   if (unchanged) return "nothing";
-  return fullPage || (state.complete && !typing) ? "reload" : "sentence";
+  return fullPage || (state.complete && !typing) ? "reload" : "people";
 }
 
 /** @param {Element} live */
@@ -25,16 +25,18 @@ function watch(live) {
   const page = events.replace(/\/events$/u, "");
   const stream = new EventSource(events);
   // A reload would cancel the submission and lose its message.
-  document.addEventListener("submit", () => stream.close());
-  const fullPage = live.hasAttribute("data-whole");
+  document.addEventListener("submit", ({ defaultPrevented }) => defaultPrevented || stream.close());
+  const fullPage = live.hasAttribute("data-reloads");
   let shown = live.getAttribute("data-shown");
   const typing = () => [...document.querySelectorAll("textarea")].some((field) => field.value.trim() !== "");
   stream.addEventListener("progress", async ({ data }) => {
+    // An approved request's page follows no further changes, or anybody could reload it until it is rate limited.
+    if (JSON.parse(shown ?? "{}").complete) return;
     const unchanged = data === shown;
     shown = data;
     const next = actionFor(JSON.parse(data), unchanged, fullPage, typing());
     if (next === "reload") location.replace(page);
-    if (next === "sentence") await updateStatus(live, page);
+    if (next === "people") await updatePeople(live, page);
   });
   stream.addEventListener("over", () => {
     stream.close();
@@ -43,14 +45,14 @@ function watch(live) {
 }
 
 /** @param {Element} live @param {string} page its path */
-async function updateStatus(live, page) {
+async function updatePeople(live, page) {
   const response = await fetch(page);
   if (!response.ok) return;
-  const latest = new DOMParser()
-    .parseFromString(await response.text(), "text/html")
-    .querySelector("#live [role=status]");
-  const current = live.querySelector("[role=status]");
-  if (latest && current) current.textContent = latest.textContent;
+  const latest = new DOMParser().parseFromString(await response.text(), "text/html");
+  for (const part of live.querySelectorAll("[data-live]")) {
+    const update = latest.querySelector(`[data-live="${part.getAttribute("data-live")}"]`);
+    if (update) part.replaceChildren(...update.childNodes);
+  }
 }
 
 function start() {

@@ -54,24 +54,26 @@ test("approval updates the requester's open page", async ({ portal, start }) => 
   const custodian = await start();
 
   await requester.open(`${portal.origin}/quorum/split`);
-  await requester.fill("Setup key", KEY);
-  await requester.fill("Custodians", "2");
-  await requester.fill("Needed for a code", "2");
+  await requester.fill("Two-factor secret", KEY);
+  await requester.fill("Number of people", "2");
+  await requester.fill("Approvals needed", "2");
   await requester.press("Create shares");
-  await requester.waitForText("Give out these shares now");
-  const shares = await requester.texts("article.share [role=group]");
+  await requester.waitForText("Give each person their share");
+  const shares = await requester.run<string[]>(
+    'return [...document.querySelectorAll("article code")].map((share) => share.textContent.trim())',
+  );
   expect(shares.length).toBe(2);
 
   await requester.open(`${portal.origin}/quorum/ask`);
   await requester.fill("Your share", shares[0] ?? "");
-  await requester.press("Request code");
+  await requester.press("Make the request");
   await requester.waitForText("Waiting for 1 more approval");
   const link = await requester.address();
 
   await custodian.open(link);
-  await custodian.fill(`Your share for group ${shares[1]?.trim().slice(0, 8)}`, shares[1] ?? "");
-  await custodian.press("Approve with this share");
-  await custodian.waitForText("Your share was accepted.");
+  await custodian.fill("Your share", shares[1] ?? "");
+  await custodian.press("Approve");
+  await custodian.waitForText("You approved this request.");
 
   await requester.waitForText("Your request was approved");
 });

@@ -17,11 +17,11 @@ export class Quorum extends BasePage {
   }
 
   get key() {
-    return this.page.getByLabel(t("Setup key"));
+    return this.page.getByLabel(t("Two-factor secret"));
   }
 
   get names() {
-    return this.page.getByLabel(t("Names of the custodians"));
+    return this.page.getByLabel(t("Names of the people"));
   }
 
   get code() {
@@ -34,22 +34,28 @@ export class Quorum extends BasePage {
 
   async type({ key, custodians, needed, names = [] }: ShareOptions) {
     await this.key.fill(key);
-    await this.page.getByLabel(t("Custodians"), { exact: true }).fill(String(custodians));
-    await this.page.getByLabel(t("Needed for a code")).fill(String(needed));
+    await this.page.getByLabel(t("Number of people")).fill(String(custodians));
+    await this.page.getByLabel(t("Approvals needed")).fill(String(needed));
     await this.names.fill(names.join("\n"));
   }
 
   /** With scripts, checking the key and creating shares do not navigate. */
   async check() {
-    await this.page.getByRole("button", { name: t("Check the key") }).click();
+    await this.page.getByRole("button", { name: t("Check the secret") }).click();
+  }
+
+  /** Chooses a name on the page with the shares, and asks to keep that share in a vault. */
+  async keep(name: string) {
+    await this.page.getByLabel(t("Your name")).selectOption({ label: name });
+    await this.page.getByRole("button", { name: t("Keep my share in my vault") }).click();
   }
 
   /** Creates the shares and returns them in their order. Stays on their page. */
   async deal(): Promise<string[]> {
     await this.page.getByRole("button", { name: t("Create shares") }).click();
-    await this.expectHeading("Give out these shares now");
+    await this.expectHeading("Give each person their share");
     await this.monitor.settled();
-    return (await this.page.getByRole("group", { name: t("Share") }).allInnerTexts()).map((share) => share.trim());
+    return (await this.cards.locator("code").allTextContents()).map((share) => share.trim());
   }
 }
 
@@ -59,14 +65,14 @@ export class QuorumRequest extends BasePage {
   }
 
   get share() {
-    return this.page.getByLabel(t("Your share"));
+    return this.page.getByLabel(t("Your share"), { exact: true });
   }
 
   async ask(share: string, reason = "", duration = "1 hour") {
     await this.share.fill(share);
     await this.page.getByLabel(t("Reason")).fill(reason);
     await this.page.getByLabel(t(duration), { exact: true }).check();
-    await this.press("Request code");
+    await this.press("Make the request");
   }
 }
 
@@ -77,7 +83,7 @@ export class QuorumSessionPage extends BasePage {
   }
 
   get share() {
-    return this.page.getByLabel(t("Your share for"));
+    return this.page.getByLabel(t("Your share"), { exact: true });
   }
 
   get agreed() {
@@ -88,8 +94,12 @@ export class QuorumSessionPage extends BasePage {
     return this.page.locator(".digits");
   }
 
+  get people() {
+    return this.page.locator("#live").getByRole("listitem");
+  }
+
   get link() {
-    return this.page.getByRole("group", { name: t("Link for the other custodians") });
+    return this.page.getByRole("group", { name: t("Link for the others") });
   }
 
   get tek() {
@@ -98,7 +108,7 @@ export class QuorumSessionPage extends BasePage {
 
   async approve(share: string) {
     await this.share.fill(share);
-    await this.press("Approve with this share");
+    await this.press(/^Approve$/);
   }
 
   async shownCode(): Promise<string> {

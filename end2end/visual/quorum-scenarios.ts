@@ -1,6 +1,7 @@
 // Scenarios for the pages of quorums, in every state reachable without a long wait.
 import { execFileSync } from "node:child_process";
 import { expect } from "@playwright/test";
+import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
 import { QuorumSessionPage } from "../pages/quorum.ts";
 import type { Scenario } from "./scenarios.ts";
 import { t } from "../pages/i18n.ts";
@@ -13,8 +14,10 @@ export const quorumScenarios: Record<string, Scenario> = {
   async "quorum sample"({ quorum, page }, checkpoint) {
     await page.goto("/quorum");
     await checkpoint("quorum-home");
-    await quorum.press("Try a sample");
+    await quorum.press("Try it with a sample");
     await checkpoint("quorum-sample");
+    await page.goto("/quorum/approve");
+    await checkpoint("quorum-link");
   },
 
   async "quorum setup"({ quorum, page, monitor }, checkpoint) {
@@ -27,17 +30,17 @@ export const quorumScenarios: Record<string, Scenario> = {
       names: ["Ada Byron, Countess of Lovelace", "Charles"],
     });
     await quorum.check();
-    await quorum.expectMessage("This key can’t be shared.");
+    await quorum.expectMessage("This secret can’t be split.");
     await checkpoint("quorum-deal-bad-key");
     await quorum.key.fill(KEY);
     await quorum.check();
     await expect(quorum.code).toBeVisible();
     await checkpoint("quorum-deal-checked");
-    await page.getByLabel(t("Needed for a code")).fill("4");
+    await page.getByLabel(t("Approvals needed")).fill("4");
     await page.getByRole("button", { name: t("Create shares") }).click();
     await quorum.expectMessage("Check the numbers.");
     await checkpoint("quorum-deal-bad-numbers");
-    await page.getByLabel(t("Needed for a code")).fill("2");
+    await page.getByLabel(t("Approvals needed")).fill("2");
     await quorum.expand("Encrypt each share");
     await page.getByLabel(t("Public keys")).fill(AGE);
     await quorum.press("Create shares");
@@ -55,7 +58,7 @@ export const quorumScenarios: Record<string, Scenario> = {
     const shares = await quorum.deal();
     await checkpoint("quorum-shares");
     const opening = page.context().waitForEvent("page");
-    await page.getByRole("button", { name: t("Set up drills") }).click();
+    await page.getByRole("button", { name: t("set up a drill") }).click();
     const drills = await opening;
     await drills.waitForLoadState();
     const link = drills.url();
@@ -70,27 +73,67 @@ export const quorumScenarios: Record<string, Scenario> = {
     await page.goto("/quorum/redeal");
     await checkpoint("quorum-redeal");
     await page.getByLabel(t("Your share")).fill(shares[0] ?? "");
-    await page.getByLabel(t("Names of the new custodians")).fill("Dora\nEmma");
-    await page.getByLabel(t("Public keys of the new custodians")).fill([AGE, AGE].join("\n"));
-    await page.getByLabel(t("Needed for a code")).fill("2");
-    await quorum.press("Ask the current custodians");
+    await page.getByLabel(t("Names of the people who get a new share")).fill("Dora\nEmma");
+    await page.getByLabel(t("Their public keys")).fill([AGE, AGE].join("\n"));
+    await page.getByLabel(t("Approvals needed")).fill("2");
+    await quorum.press("Make the request");
     await quorum.expectMessage("The key on line 2 is already in the list.");
     await checkpoint("quorum-redeal-same-key");
     await page.getByLabel(t("Your share")).fill(shares[0] ?? "");
-    await page.getByLabel(t("Public keys of the new custodians")).fill([AGE, OTHER_AGE].join("\n"));
-    await quorum.press("Ask the current custodians");
+    await page.getByLabel(t("Their public keys")).fill([AGE, OTHER_AGE].join("\n"));
+    await quorum.press("Make the request");
     const request = page.url();
     const [cookie] = await page.context().cookies(request);
     await page.context().clearCookies();
     await page.goto(request);
     await checkpoint("quorum-redeal-agree");
-    await page.getByLabel(t("Your share for")).fill(shares[1] ?? "");
-    await quorum.press("Approve with this share");
+    await page.getByLabel(t("Your share")).fill(shares[1] ?? "");
+    await quorum.press(/^Approve$/);
     if (cookie) await page.context().addCookies([cookie]);
     await page.goto(request);
     await checkpoint("quorum-redeal-ready");
     await quorum.press("Replace the shares");
     await checkpoint("quorum-redeal-shares");
+  },
+
+  async "quorum with a vault"(visitor, checkpoint) {
+    const { quorum, quorumRequest, vault, page, monitor } = visitor;
+    await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
+    await visitor.signInByEmail("dev@example.org");
+    await visitor.addKey();
+    await quorum.open();
+    await quorum.type({ key: KEY, custodians: 5, needed: 3, names: ["Ada", "Ben", "Carmen", "Dev", "Elin"] });
+    await page.getByLabel(t("What the account is for")).fill("Domain registrar");
+    const shares = await quorum.deal();
+    await checkpoint("quorum-handout");
+    await quorum.keep("Dev");
+    await expect(vault.unlockDialog).toBeVisible();
+    await checkpoint("quorum-keep");
+    await vault.clickButton("Create a vault", vault.unlockDialog);
+    await vault.clickButton("I’ve saved it");
+    await vault.clickButton("Use my passkey");
+    await expect(quorum.cards.nth(3).locator(".pill")).toBeVisible();
+    await quorum.cards.nth(1).locator("summary").click();
+    await checkpoint("quorum-kept");
+
+    await quorumRequest.open();
+    await checkpoint("quorum-ask-passkey");
+    const devsCookies = await page.context().cookies();
+    await page.context().clearCookies();
+    await visitor.signInByEmail();
+    await quorumRequest.open();
+    await vault.clickButton("Paste or scan it");
+    await page.getByRole("button", { name: t("Scan a QR code") }).click();
+    await checkpoint("quorum-scan");
+    await page.keyboard.press("Escape");
+    await quorumRequest.ask(shares[0] ?? "", "The domain expires tonight and I need to renew it.");
+    const sessionPage = new QuorumSessionPage(page, monitor, page.url());
+    await page.context().clearCookies();
+    await page.context().addCookies(devsCookies);
+    await sessionPage.open();
+    await checkpoint("quorum-agree-passkey");
+    await sessionPage.press("Decline");
+    await checkpoint("quorum-declined");
   },
 
   async "quorum request"({ quorum, quorumRequest, page, monitor }, checkpoint) {
@@ -125,7 +168,7 @@ export const quorumScenarios: Record<string, Scenario> = {
     await checkpoint("quorum-agree-waits");
     if (cookie) await page.context().addCookies([cookie]);
     await sessionPage.open();
-    await checkpoint("quorum-asked-dropped");
+    await checkpoint("quorum-asked-rejected");
     await page.context().clearCookies();
     await sessionPage.open();
     await sessionPage.approve(shares[2] ?? "");
@@ -133,7 +176,7 @@ export const quorumScenarios: Record<string, Scenario> = {
     if (cookie) await page.context().addCookies([cookie]);
     await sessionPage.open();
     await checkpoint("quorum-code");
-    await sessionPage.press("End request");
+    await sessionPage.press("End this request");
     await checkpoint("quorum-ended");
     await sessionPage.open();
     await checkpoint("quorum-over");

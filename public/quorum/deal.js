@@ -5,7 +5,7 @@
  * Other modules load on demand.
  */
 import { InputError } from "../vault/error.js";
-import { query } from "../vault/page/dom.js";
+import { copyOf, query } from "../vault/page/dom.js";
 import { clearMessages, interpolate } from "../vault/page/messages.js";
 import { showError, warnIfInsecure } from "./errors.js";
 
@@ -25,11 +25,6 @@ const offsetMs = Number(area.dataset.now) * 1000 - Date.now();
 const field = (name) => String(new FormData(form).get(name) ?? "").trim();
 
 const isForPortal = () => field("ages") !== "";
-
-/** @param {string} selector */
-function copyOf(selector) {
-  return /** @type {DocumentFragment} */ (query(HTMLTemplateElement, selector).content.cloneNode(true));
-}
 
 function updateNotice() {
   const text = (isForPortal() ? notice.dataset.byPortal : notice.dataset.byBrowser) ?? "";
@@ -81,7 +76,7 @@ async function split() {
   const purpose = field("purpose");
   if ([...purpose].length > MAX_NAME) throw new InputError("purpose");
   const { prefix, shares } = await deal(secret, { threshold, size, purpose });
-  await show({ prefix, threshold, size, purpose }, names, shares);
+  await show({ prefix, threshold, size, purpose: purpose || prefix }, names, shares);
 }
 
 /**
@@ -91,42 +86,44 @@ async function split() {
  * @param {string[]} shares
  */
 async function show(group, names, shares) {
-  const [{ drawInto }, { askBeforeLeaving }, { read }, { publicKeyOf }] = await Promise.all([
+  const [{ drawInto }, { fingerprintOf, read }, { publicKeyOf }, handout] = await Promise.all([
     import("../vault/page/drawing.js"),
-    import("../vault/page/tab.js"),
     import("./share.js"),
     import("./drill-key.js"),
+    import("./handout.js"),
   ]);
-  const { heading = "", unnamed = "", scripts = "" } = query(HTMLTemplateElement, "template[data-shares]").dataset;
-  const page = copyOf("template[data-shares]");
-  const card = query(HTMLElement, "article", page);
-  if (!group.purpose) query(HTMLElement, "[data-purpose]", card).remove();
-  const cards = shares.map(async (share, i) => {
+  const { unnamed = "" } = query(HTMLTemplateElement, "template[data-shares]").dataset;
+  const people = shares.map((share, i) => {
     const index = i + 1;
-    const copy = /** @type {HTMLElement} */ (card.cloneNode(true));
-    fill(copy, { ...group, index, share, name: names[i] || interpolate(unnamed, { index }) });
-    await drawInto(query(SVGSVGElement, "svg.qr", copy), share);
-    return copy;
+    return {
+      ...group,
+      index,
+      share,
+      fingerprint: fingerprintOf(share),
+      name: names[i] || interpolate(unnamed, { index }),
+    };
   });
-  const drawn = await Promise.all(cards);
   const custodians = shares.map(async (line, i) => {
     const share = await read(line);
     return `${share && (await publicKeyOf(share))} ${names[i] ?? ""}`;
   });
+
+  const page = copyOf("template[data-shares]");
+  query(SVGCircleElement, ".wedge circle", page).setAttribute("pathLength", String(group.size));
+  // Each text is filled in only once, because a name may itself contain braces.
+  const lists = [...page.querySelectorAll('article, option:not([value=""])')].map((blank) => {
+    return { blank, copies: people.map((person) => fill(blank.cloneNode(true), person)) };
+  });
   fill(page, { ...group, custodians: (await Promise.all(custodians)).join("\n") });
-  card.replaceWith(...drawn);
+  for (const { blank, copies } of lists) blank.replaceWith(...copies);
+  const pictures = /** @type {NodeListOf<SVGSVGElement>} */ (page.querySelectorAll("svg.qr"));
+  await Promise.all([...pictures].map((picture, i) => drawInto(picture, shares[i] ?? "")));
+
   const main = query(HTMLElement, "main");
-  const title = query(HTMLElement, ".heading", main);
-  query(HTMLElement, "h1", title).textContent = heading;
-  title.querySelector(".lede")?.remove();
-  main.classList.add("shares-page");
-  main.replaceChildren(title, page);
+  main.replaceChildren(page);
   main.focus();
   scrollTo(0, 0);
-  // The shares are shown only once.
-  askBeforeLeaving(true);
-  // On load, these modules bind the cards' buttons.
-  await Promise.all(scripts.split(" ").map((path) => import(path)));
+  handout.start();
 }
 
 /** Substitutes `{name}` placeholders in text and attributes. @param {Node} root @param {Slots} slots */
@@ -137,6 +134,7 @@ function fill(root, slots) {
     if (node instanceof Element)
       for (const attribute of node.attributes) attribute.value = interpolate(attribute.value, slots);
   }
+  return root;
 }
 
 form.addEventListener("input", updateNotice);

@@ -111,6 +111,9 @@ function shareOf(prefix, data, body) {
   };
 }
 
+/** Returns the part of a share by which the audit log identifies its group (`Group::fingerprint`). @param {string} line */
+export const fingerprintOf = (line) => line.split("$")[2]?.slice(28, 52) ?? "";
+
 /**
  * Returns the hash by which a request names its group, as `Group::hash` in `app/portal/quorum/src/share.rs` does.
  * @param {Share} share

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import * as base32 from "../vault/base32.js";
 import { readSecret } from "../quorum/secret.js";
 import { split } from "../quorum/shamir.js";
-import { deal } from "../quorum/share.js";
+import { deal, groupHashOf, read } from "../quorum/share.js";
 import { errorCode } from "./error-code.js";
 
 const example = JSON.parse(readFileSync(new URL("../../app/tests/mfa/quorum/shares.json", import.meta.url), "utf8"));
@@ -22,6 +22,13 @@ function sequence() {
 test("splitting a key produces the shares of the test vector", async () => {
   const { secret, threshold, prefix, shares } = example;
   assert.deepEqual(await deal(readSecret(secret), { threshold, size: shares.length }, sequence()), { prefix, shares });
+});
+
+test("every share of the test vector gives the hash of its group", async () => {
+  for (const line of example.shares) {
+    const share = await read(line);
+    assert.equal(share && (await groupHashOf(share)), example.group_hash);
+  }
 });
 
 test("two splits share no values, and every coefficient is random", async () => {

@@ -18,7 +18,7 @@ test("progress event reloads the requester's page", () => {
 });
 
 test("progress event updates the approval count and keeps a custodian's input", () => {
-  assert.equal(actionFor(incomplete, false, false, false), "sentence");
-  assert.equal(actionFor(complete, false, false, true), "sentence");
+  assert.equal(actionFor(incomplete, false, false, false), "people");
+  assert.equal(actionFor(complete, false, false, true), "people");
   assert.equal(actionFor(complete, false, false, false), "reload");
 });

@@ -21,6 +21,7 @@ test(
     const fingerprint = shares[0].split("$")[2]?.slice(28, 52);
     await expect(visitor.page.locator(".event > p")).toHaveText([
       `Someone received a code of the quorum Registrar (${prefix}). With shares 1, 3 (fingerprint ${fingerprint}). Reason given: ${REASON}`,
+      `Someone sent a share to approve a request to the quorum Registrar (${prefix}). With share 1 (fingerprint ${fingerprint}). Reason given: ${REASON}`,
       `Someone asked the quorum Registrar (${prefix}) for approval. With share 3 (fingerprint ${fingerprint}). Reason given: ${REASON}`,
     ]);
     await expect.poll(() => portal.log).toContain("quorum.code_shown");

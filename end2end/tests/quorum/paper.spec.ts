@@ -12,7 +12,7 @@ import type { Visitor } from "../../pages/visitor.ts";
 
 const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const NEW_KEY = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP";
-const OLD_SHARES = "Old shares still work together until you change the setup key at the service";
+const OLD_SHARES = "Enough old shares can still produce codes outside this portal";
 const CAMERA_FILE = join(tmpdir(), `postern-camera-${process.pid}.mjpeg`);
 
 const test = base.extend<{ otherPortal: Postern }>({
@@ -71,16 +71,16 @@ test(
     const { quorum, quorumRequest, page } = visitor;
     const custodian = await newVisitor();
     await quorum.open();
-    await expect(page.getByText("With paper alone, you get a new setup key")).toContainText(OLD_SHARES);
+    await expect(page.getByText("If you no longer trust that person, also change the secret")).toBeVisible();
     const [anna, ben, leaver] = await split(visitor, KEY);
 
     const replace = visitor.at("/quorum/redeal");
     await replace.open();
     await page.getByLabel("Your share").fill(anna);
-    await page.getByLabel("Names of the new custodians").fill("Anna\nBen\nDora");
-    await page.getByLabel("Needed for a code").fill("2");
-    await replace.press("Ask the current custodians");
-    await replace.expectMessage("Each new custodian needs a public key.");
+    await page.getByLabel("Names of the people who get a new share").fill("Anna\nBen\nDora");
+    await page.getByLabel("Approvals needed").fill("2");
+    await replace.press("Make the request");
+    await replace.expectMessage("Each person needs a public key.");
     await expect(page.getByText(OLD_SHARES)).toBeVisible();
 
     await replace.followLink("Request a code");
@@ -88,8 +88,8 @@ test(
     expect(new TotpApp(KEY).recent()).toContain(oldCode);
 
     await replace.open();
-    await replace.expand("Shares on paper");
-    await replace.followLink("Split the new key");
+    await replace.expand("What to do if people have no public keys");
+    await replace.followLink("Split the new secret");
     const [newAnna, , dora] = await split(visitor, NEW_KEY);
     await quorumRequest.open();
     const newCode = await codeOf(visitor, custodian, newAnna, dora);
@@ -99,12 +99,12 @@ test(
     await quorumRequest.ask(dora);
     const approval = await openRequest(custodian, page.url());
     await approval.approve(leaver);
-    await approval.expectMessage("This share belongs to a different group.");
+    await approval.expectMessage("This share belongs to a different secret.");
   },
 );
 
 test(
-  "every field for a share reads the printed page, by camera and from an image",
+  "every field for a share reads the printed page with the camera",
   { tag: "@slow" },
   async ({ visitor, newVisitor }) => {
     await visitor.quorum.open();
@@ -113,7 +113,7 @@ test(
     writeFileSync(CAMERA_FILE, photo);
 
     const opening = visitor.page.context().waitForEvent("page");
-    await visitor.page.getByRole("button", { name: "Set up drills" }).click();
+    await visitor.page.getByRole("button", { name: "set up a drill" }).click();
     const drill = await opening;
     await drill.waitForLoadState();
     await visitor.quorumRequest.open();
@@ -124,13 +124,7 @@ test(
     const field = page.getByLabel("Your share");
     for (const link of ["/quorum/ask", "/quorum/redeal", visitor.page.url(), drill.url()]) {
       await custodian.at(link).open();
-      await page
-        .getByLabel("Read from an image")
-        .setInputFiles({ name: "share.jpg", mimeType: "image/jpeg", buffer: photo });
-      await expect(field, link).toHaveValue(anna);
-
-      await field.clear();
-      await page.getByRole("button", { name: "Scan QR code" }).click();
+      await page.getByRole("button", { name: "Scan a QR code" }).click();
       await expect(field, link).toHaveValue(anna);
       await expect(field).toBeFocused();
     }
@@ -144,7 +138,7 @@ test(
     await quorumRequest.open();
     await quorumRequest.share.fill("half a share");
     writeFileSync(CAMERA_FILE, await page.screenshot({ type: "jpeg" }));
-    const scan = page.getByRole("button", { name: "Scan QR code" });
+    const scan = page.getByRole("button", { name: "Scan a QR code" });
 
     await scan.click();
     await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
@@ -155,6 +149,7 @@ test(
     });
     await scan.click();
     await expect(page.getByText("The camera can’t be used.")).toBeVisible();
+    await page.keyboard.press("Escape");
     await expect(quorumRequest.share).toHaveValue("half a share");
   },
 );
@@ -187,9 +182,7 @@ test(
     await visitor.quorum.open();
     const [anna, , carl] = await split(visitor, KEY);
     await visitor.page.emulateMedia({ media: "print" });
-    await expect(
-      visitor.quorum.cards.first().getByText("It must be one that you custodians run yourselves"),
-    ).toBeVisible();
+    await expect(visitor.quorum.cards.first().getByText("Use only one that you run yourselves")).toBeVisible();
     const byPortal = portal.quorum<{ shares: [string, string] }>(KEY, "deal", "--shares=2", "--threshold=2").shares;
     await portal.stop();
 

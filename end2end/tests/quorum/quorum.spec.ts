@@ -39,8 +39,8 @@ for (const javaScriptEnabled of [true, false]) {
         await overview.followLink("Quorum");
         await quorum.followLink("Split a secret");
         await quorum.type({ key: URI, custodians: 5, needed: 3, names: NAMES });
-        await quorum.page.getByLabel("What the key is for").fill("Registrar");
-        const notice = quorum.page.getByText("Your browser creates the shares. The portal does not see the key.");
+        await quorum.page.getByLabel("What the account is for").fill("Registrar");
+        const notice = quorum.page.getByText("Your browser creates the shares. The portal does not see the secret.");
         await expect(notice).toBeVisible({ visible: javaScriptEnabled });
         await quorum.check();
         await expect(quorum.code).toBeVisible();
@@ -49,10 +49,11 @@ for (const javaScriptEnabled of [true, false]) {
         const shares = await quorum.deal();
         expect(shares).toHaveLength(5);
         await expect(quorum.cards.getByRole("heading")).toHaveText(NAMES);
-        await expect(quorum.cards.filter({ hasText: "For: Registrar" })).toHaveCount(5);
-        await quorum.page.emulateMedia({ media: "print" });
-        expect(await scan(await quorum.cards.nth(3).locator(".qr").screenshot())).toBe(shares[3]);
-        await quorum.page.emulateMedia({ media: null });
+        await expect(quorum.cards.filter({ hasText: "of 5 for Registrar" })).toHaveCount(5);
+        await expect(quorum.cards.first()).toContainText(`audit log: ${shares[0]?.split("$")[2]?.slice(28, 52)}`);
+        // Somebody who scans their share from the screen must not see another.
+        for (const position of [0, 3]) await quorum.cards.nth(position).getByText("Show").click();
+        expect(await scan(await quorum.page.locator(".qr:visible").screenshot())).toBe(shares[3]);
 
         await quorumRequest.open();
         await quorumRequest.ask(shares[4] ?? "", "The domain expires tonight");
@@ -74,18 +75,21 @@ for (const javaScriptEnabled of [true, false]) {
         ];
         for (const custodian of custodians) {
           await custodian.open();
-          await custodian.expectHeading("Approve a code request");
+          await custodian.expectHeading("Approve this request?");
           await expect(custodian.page.getByText("The domain expires tonight")).toBeVisible();
-          await expect(custodian.page.getByLabel("Your share for Registrar")).toBeVisible();
-          await expect(custodian.page.getByText("Not verified")).toBeVisible();
+          await expect(custodian.page.getByText("Someone wants sign-in codes for Registrar.")).toBeVisible();
+          await expect(custodian.page.getByRole("link", { name: "Refresh" })).toBeVisible({
+            visible: !javaScriptEnabled,
+          });
         }
         // From the link, approving takes one paste and one click.
         await first.approve(shares[0] ?? "");
-        await first.expectMessage("Your share was accepted.");
+        await first.expectMessage("You approved this request.");
         // With scripts, the pages of the others are updated automatically.
         for (const other of [dealer, late]) {
           if (!javaScriptEnabled) await other.followLink("Refresh");
-          await expect(other.agreed).toHaveText("2 of 3");
+          await expect(other.agreed).toHaveText("2 of 3 approvals");
+          await expect(other.people).toHaveText([/Made this request/u, /Approved just now/u]);
         }
         await expect(dealer.code).toHaveCount(0);
         await second.expand("Send your share encrypted");
@@ -104,7 +108,7 @@ for (const javaScriptEnabled of [true, false]) {
           await expect(custodian.page.getByText("Only the person who asked can see the code.")).toBeVisible();
           await expect(custodian.code).toHaveCount(0);
         }
-        await dealer.press("End request");
+        await dealer.press("End this request");
         await dealer.expectHeading("You ended this request");
         await visitor.page.goto("/quorum");
         await expect(visitor.page.getByText("Your open request")).toHaveCount(0);
@@ -159,7 +163,7 @@ test(
     }
 
     await charles.approve(shares[2] ?? "");
-    await expect(byron.agreed).toHaveText("2 of 2");
+    await expect(byron.agreed).toHaveText("2 of 2 approvals");
     await expect(byron.share).toHaveValue("half a share");
     const app = new TotpApp(KEY, { algorithm: "SHA1", digits: 6, period: 15 });
     await expect(async () => expect(await dealer.shownCode()).toBe(app.now())).toPass();
@@ -178,10 +182,10 @@ test(
     await quorum.open();
     await quorum.type({ key: "not a key", custodians: 2, needed: 3 });
     for (const [name, field, title, correction] of [
-      ["Check the key", quorum.key, "This key can’t be shared.", KEY],
-      ["Create shares", page.getByLabel("Custodians", { exact: true }), "Check the numbers.", "300"],
-      ["Create shares", page.getByLabel("Custodians", { exact: true }), "Check the numbers.", "33"],
-      ["Create shares", page.getByLabel("Custodians", { exact: true }), "This portal allows up to 32 custodians.", "3"],
+      ["Check the secret", quorum.key, "This secret can’t be split.", KEY],
+      ["Create shares", page.getByLabel("Number of people"), "Check the numbers.", "300"],
+      ["Create shares", page.getByLabel("Number of people"), "Check the numbers.", "33"],
+      ["Create shares", page.getByLabel("Number of people"), "This portal allows up to 32 people.", "3"],
     ] as const) {
       await page.getByRole("button", { name }).click();
       await quorum.expectMessage(title);
@@ -196,7 +200,7 @@ test(
 
     await quorum.expand("Encrypt each share");
     await page.getByLabel("Public keys").fill([AGE, AGE, AGE].join("\n"));
-    await expect(page.getByText("The portal creates the shares. It sees the key while it does")).toBeVisible();
+    await expect(page.getByText("The portal creates the shares. It sees the secret while it does")).toBeVisible();
     const shares = await quorum.deal();
     expect(shares[2]).toContain("BEGIN AGE ENCRYPTED FILE");
     expect(monitor.posts()).toBe(1);
@@ -218,7 +222,7 @@ test("double click creates the shares only once", { tag: "@slow" }, async ({ vis
   await page.getByRole("button", { name: "Create shares" }).dblclick();
 
   // The last part of the page.
-  await expect(quorum.cards.last().getByRole("button", { name: "Copy share" })).toBeVisible();
+  await expect(quorum.cards.last().getByRole("button", { name: "Copy" })).toBeVisible();
   expect(await replaced.evaluate((shown) => [...shown].filter(Boolean).length)).toBe(1);
 });
 
@@ -228,11 +232,11 @@ test("proving possession of a share sends only a signature", async ({ visitor })
   await quorum.type({ key: KEY, custodians: 3, needed: 2, names: ["Ada", "Byron"] });
   const shares = await quorum.deal();
   const opening = page.context().waitForEvent("page");
-  await page.getByRole("button", { name: "Set up drills" }).click();
+  await page.getByRole("button", { name: "set up a drill" }).click();
 
   const drill = await opening;
   await expect(drill.getByRole("heading", { level: 1 })).toHaveText("Do you still have your share?");
-  await expect(drill.getByText("0 of 3 custodians")).toBeVisible();
+  await expect(drill.getByText("0 of 3 people")).toBeVisible();
 
   const sent: string[] = [];
   drill.on("request", (request) => sent.push(request.postData() ?? ""));
@@ -246,7 +250,7 @@ test("proving possession of a share sends only a signature", async ({ visitor })
 
   await response(`Share 2:\n${shares[1]}`);
   await expect(drill.getByText("Your answer was recorded.")).toBeVisible();
-  await expect(drill.getByText("1 of 3 custodians")).toBeVisible();
+  await expect(drill.getByText("1 of 3 people")).toBeVisible();
   const posted = sent.filter((body) => body !== "");
   expect(posted).toHaveLength(1);
   expect(posted[0]).toContain("signature=");
@@ -260,12 +264,13 @@ test("share can be copied, downloaded, printed and read from an image", { tag: "
   const shares = await quorum.deal();
   const card = quorum.cards.first();
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-  await card.getByRole("button", { name: "Copy share" }).click();
+  await card.getByRole("button", { name: "Copy" }).click();
   await expect(card.getByRole("status")).toHaveText("Copied.");
   const downloadEvent = page.waitForEvent("download");
-  await card.getByRole("button", { name: "Download file" }).click();
+  await card.getByRole("button", { name: "Download" }).click();
   const download = await downloadEvent;
   expect(download.suggestedFilename()).toMatch(/^share-1-[A-Z2-7]{8}\.txt$/);
+  await expect(quorum.cards.filter({ hasText: "Downloaded" })).toHaveText([/Ada/u]);
   await page.emulateMedia({ media: "print" });
   await expect(card).toHaveCSS("break-after", "page");
   await expect(page.getByRole("heading", { level: 1 })).toBeHidden();
@@ -281,11 +286,11 @@ test("share can be copied, downloaded, printed and read from an image", { tag: "
   await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
 
   await quorumRequest.share.fill("");
-  const picture = page.getByLabel("Read from an image");
-  await picture.setInputFiles({ name: "share.png", mimeType: "image/png", buffer });
-  await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
+  await page.getByRole("button", { name: "Scan a QR code" }).click();
+  const picture = page.getByLabel("Choose a picture");
   await picture.setInputFiles({ name: "page.png", mimeType: "image/png", buffer: await page.screenshot() });
-  await expect(page.getByText("No QR code found in this image.")).toBeVisible();
+  await expect(page.getByText("We found no QR code in this picture.")).toBeVisible();
+  await picture.setInputFiles({ name: "share.png", mimeType: "image/png", buffer });
   await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
 });
 
@@ -300,10 +305,10 @@ test(
 
     await visitor.at("/quorum/redeal").open();
     await page.getByLabel("Your share").fill(shares[0] ?? "");
-    await page.getByLabel("Names of the new custodians").fill("Dora\nEmma");
-    await page.getByLabel("Public keys of the new custodians").fill([AGE, OTHER_AGE].join("\n"));
-    await page.getByLabel("Needed for a code").fill("2");
-    await quorum.press("Ask the current custodians");
+    await page.getByLabel("Names of the people who get a new share").fill("Dora\nEmma");
+    await page.getByLabel("Their public keys").fill([AGE, OTHER_AGE].join("\n"));
+    await page.getByLabel("Approvals needed").fill("2");
+    await quorum.press("Make the request");
 
     const custodian = at(await newVisitor(), page.url());
     await custodian.open();
@@ -327,12 +332,12 @@ for (const javaScriptEnabled of [true, false]) {
         const sample = new QuorumSessionPage(visitor.page, visitor.monitor, "/quorum");
         await sample.open();
 
-        await sample.press("Try a sample");
-        await sample.followLink("Open the link as custodian 2");
-        await sample.press("Approve with this share");
+        await sample.press("Try it with a sample");
+        await sample.followLink("Open the link as person 2");
+        await sample.press(/^Approve$/);
         await sample.expectHeading("Waiting for 1 more approval");
-        await sample.followLink("Open the link as custodian 3");
-        await sample.press("Approve with this share");
+        await sample.followLink("Open the link as person 3");
+        await sample.press(/^Approve$/);
 
         const shown = await sample.shownCode();
         expect(new TotpApp(KEY).recent()).toContain(shown);

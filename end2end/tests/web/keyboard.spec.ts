@@ -145,18 +145,18 @@ test(
     await enter(quorum, link("Split a secret"));
     await tabTo(quorum, quorum.key);
     await page.keyboard.type("GEZDGNBVGY3TQOJQ");
-    for (const label of ["Custodians", "Needed for a code"]) {
+    for (const label of ["Number of people", "Approvals needed"]) {
       await tabTo(quorum, page.getByLabel(label, { exact: true }));
       await page.keyboard.press("ControlOrMeta+a");
       await page.keyboard.type("2");
     }
     await enter(quorum, button("Create shares"));
-    const shares = await page.getByRole("group", { name: "Share" }).allInnerTexts();
+    const shares = await quorum.cards.locator("code").allTextContents();
 
     await quorumRequest.open();
     await tabTo(quorumRequest, quorumRequest.share);
     await page.keyboard.type(shares[0]?.trim() ?? "");
-    await enter(quorumRequest, button("Request code"));
+    await enter(quorumRequest, button("Make the request"));
 
     const { pathname } = new URL(page.url());
     const other = await newVisitor({ javaScriptEnabled: false });
@@ -164,15 +164,15 @@ test(
     await custodian.open();
     await tabTo(custodian, custodian.share);
     await other.page.keyboard.type(shares[1]?.trim() ?? "");
-    await enter(custodian, button("Approve with this share"));
-    await custodian.expectMessage("Your share was accepted.");
+    await enter(custodian, button("Approve"));
+    await custodian.expectMessage("You approved this request.");
 
     const sessionPage = new QuorumSessionPage(page, monitor, pathname);
     await enter(sessionPage, link("Refresh"));
     const app = new TotpApp("GEZDGNBVGY3TQOJQ");
     expect(app.recent()).toContain(await sessionPage.shownCode());
 
-    await enter(sessionPage, button("End request"));
+    await enter(sessionPage, button("End this request"));
     await sessionPage.expectHeading("You ended this request");
   },
 );

@@ -4,12 +4,20 @@ import { readFrame } from "../../qr/qr.js";
 import { InputError } from "../error.js";
 import { dialog, query } from "./dom.js";
 
-/** Returns the text of the first code that the camera sees, or `null` if the dialog was closed before. */
+/** Opens the vault's camera dialog. Returns the text of the first code that it sees, or `null` if it was closed before. */
 export async function scan() {
   const stream = await openCamera();
-  const video = query(HTMLVideoElement, "[data-camera]");
   const modal = dialog("camera");
   modal.showModal();
+  return readStream(stream, modal);
+}
+
+/** Like `scan`, in a dialog that is open already. It stays open if there is no camera. @param {HTMLDialogElement} modal */
+export const scanIn = async (modal) => readStream(await openCamera(), modal);
+
+/** @param {MediaStream} stream @param {HTMLDialogElement} modal */
+async function readStream(stream, modal) {
+  const video = query(HTMLVideoElement, "[data-camera]", modal);
   try {
     video.srcObject = stream;
     await video.play();

@@ -49,13 +49,11 @@ const FETCH_PATHS: [&str; 13] = [
     VAULT_WORKER,
 ];
 
-/// Path prefixes served with [`FETCH_CSP`]: quorum sessions have live updates, and the API reference sends requests.
+/// Path prefixes served with [`FETCH_CSP`]: the quorum's pages have live updates and use the vault, and the API
+/// reference sends requests.
 const FETCH_PREFIXES: [&str; 2] = [QUORUM_PREFIX, API_REFERENCE];
 
 const QUORUM_PREFIX: &str = "/quorum/";
-
-/// The page that splits a secret in the browser, and so must not connect anywhere.
-const QUORUM_SPLIT: &str = "/quorum/split";
 
 /// A `Permissions-Policy` that denies every unused feature. `$camera` is the allowlist of the camera.
 macro_rules! permissions {
@@ -127,17 +125,16 @@ fn csp_for(path: &str) -> HeaderValue {
     let has_fetch_prefix = FETCH_PREFIXES.iter().any(|prefix| path.starts_with(prefix));
     if VAULT_PATHS.contains(&path) {
         VAULT_CSP
-    } else if FETCH_PATHS.contains(&path) || (has_fetch_prefix && path != QUORUM_SPLIT) {
+    } else if FETCH_PATHS.contains(&path) || has_fetch_prefix {
         FETCH_CSP
     } else {
         DEFAULT_CSP
     }
 }
 
-/// Allows the camera where it reads QR codes: in the vault, and in the fields for a quorum's shares.
+/// Allows the camera where it reads QR codes: in the vault, and in the fields for a quorum's secret and shares.
 fn permissions_for(path: &str) -> HeaderValue {
-    let has_share_field = path.starts_with(QUORUM_PREFIX) && path != QUORUM_SPLIT;
-    if VAULT_PATHS.contains(&path) || has_share_field { CAMERA_PERMISSIONS } else { PERMISSIONS }
+    if VAULT_PATHS.contains(&path) || path.starts_with(QUORUM_PREFIX) { CAMERA_PERMISSIONS } else { PERMISSIONS }
 }
 
 /// Returns the security headers for the HTTP redirect listener.

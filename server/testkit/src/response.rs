@@ -120,7 +120,7 @@ impl TestResponse {
     }
 
     pub fn flash_message(&self) -> Option<String> {
-        self.texts(".note").into_iter().next()
+        self.texts("body .note").into_iter().next()
     }
 
     /// Returns an attribute of the first element that matches a selector.

@@ -11,7 +11,7 @@
 //! | `shamir`, `search` | secret sharing, and finding forged shares |
 //! | `deal`, `drill` | creating shares, and proving possession of one |
 //! | `records` | the stored session, and which shares count in it |
-//! | `participant` | the account that makes a request or responds to it |
+//! | `participant`, `response` | the account behind a request, and who has approved or declined it |
 //! | `tables` | the keys of all records and rate limits |
 //! | `service` | use cases and their rate limits |
 //! | `pages`, `api` | HTML and JSON routes |
@@ -36,6 +36,7 @@ mod pasted;
 mod paths;
 mod recipient;
 mod records;
+mod response;
 mod search;
 mod service;
 mod shamir;
@@ -52,6 +53,7 @@ pub use pages::samples::samples;
 pub use participant::Participant;
 pub use pasted::is_armored;
 pub use postern_core::model::{DrillId, QuorumId as SessionId};
+pub use response::{Responder, Response, ResponseKind};
 pub use service::{
     MAX_SHARES, NewQuorumSession, Quorum, QuorumSessionRequest, RedealRequest, ShareStatus, SubmittedShare,
 };

@@ -1,4 +1,4 @@
-//! Identifies the account that splits a secret or starts a quorum session.
+//! Identifies the account that splits a secret, makes a request, or responds to one.
 
 use postern_core::engine::{InternalError, Result};
 use postern_core::model::{EmailAddress, Timestamp};
@@ -10,8 +10,8 @@ use postern_identity::sessions::SessionState;
 use postern_web::session::Creator;
 use serde::{Deserialize, Serialize};
 
-/// The account that split a secret or started a quorum session. Custodians see its email address and not its name,
-/// because a name is easy to fake.
+/// An account that takes part in a quorum. The others see its email address and not its name, because a name is easy
+/// to fake.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Participant {
     /// The account as the audit log records it.
@@ -25,9 +25,14 @@ impl Participant {
     /// Returns the signed-in account, or `None` for an anonymous visitor. Fails for a visitor if `availability`
     /// requires an account.
     pub(crate) async fn identify(creator: &Creator, availability: Availability) -> Result<Option<Self>> {
-        let state = creator.signed_in().await?;
-        availability.check(state.is_some())?;
-        state.as_deref().map(Self::new).transpose()
+        let participant = Self::signed_in(creator).await?;
+        availability.check(participant.is_some())?;
+        Ok(participant)
+    }
+
+    /// Returns the signed-in account, or `None` for an anonymous visitor.
+    pub(crate) async fn signed_in(creator: &Creator) -> Result<Option<Self>> {
+        creator.signed_in().await?.as_deref().map(Self::new).transpose()
     }
 
     /// Creates a `Participant` for the account that is signed in to this browser session.

@@ -5,6 +5,8 @@ use postern_web::ui::path::Page;
 
 postern_web::pages! {
     SPLIT = "/quorum/split";
+    /// The field for a request's link. With `?id=`, it leads to that request, so that a sign-in can return there.
+    APPROVE = "/quorum/approve";
     /// The form for requesting new shares to replace the current ones.
     REDEAL = "/quorum/redeal";
 }

@@ -21,6 +21,7 @@ use zeroize::Zeroizing;
 use super::deal::ShareSet;
 use super::error::{QuorumRefusal, Result};
 use super::participant::Participant;
+use super::response::{Declines, Responder, Response, ResponseKind};
 use super::search::{self, Candidate};
 use super::shamir;
 use super::share::{Group, Share, ShareError};
@@ -30,14 +31,14 @@ use super::shared_secret::SharedSecret;
 const MAX_WAITING_PER_NETWORK: usize = 3;
 /// A forged share can claim the index of a genuine one, so a session keeps up to this many shares for each index.
 const MAX_CANDIDATES_PER_INDEX: usize = 4;
-/// How many reasons for discarding a share are kept in `Session::dropped`.
-const MAX_DROPPED: usize = 20;
+/// How many discarded shares a session reports.
+const MAX_REJECTED: usize = 20;
 /// The maximum number of stored fingerprints of forged shares.
 const MAX_FORGED: usize = 64;
 
 /// A stored quorum session: one custodian's request, and the shares submitted to approve it.
 ///
-/// Each custodian adds at most about 6.4 KiB of shares, so a record with 32 custodians stays below 256 KiB.
+/// Each custodian adds at most about 8 KiB of shares and addresses, which bounds the size of the record.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Session {
     pub group: Group,
@@ -56,8 +57,14 @@ pub(super) struct Session {
     /// The requester's own share first, then the others in the order of submission.
     shares: Vec<StoredShare>,
     pub waiting: Vec<WaitingShare>,
-    /// The reasons why shares were dropped, newest last.
-    pub dropped: Vec<DropReason>,
+    /// Who sent the shares that were discarded, and why they were, newest last.
+    #[serde(default)]
+    rejected: Vec<(Responder, DropReason)>,
+    #[serde(default)]
+    pub declines: Declines,
+    /// A keyed hash of the IP network for which the audit log last recorded a code.
+    #[serde(default)]
+    pub audited_network: Option<String>,
     /// Hashes of the shares that proved to be forged, newest last. These shares are refused if submitted again.
     forged: Vec<Fingerprint>,
     /// Whether an attempt to reconstruct the secret from the current shares has already failed.
@@ -105,6 +112,8 @@ struct StoredShare {
     fingerprint: Fingerprint,
     /// A keyed hash of the IP network from which the share was submitted.
     network: String,
+    #[serde(default)]
+    responder: Responder,
     /// Whether the share has proved genuine by helping to reconstruct the secret.
     verified: bool,
 }
@@ -114,14 +123,24 @@ struct StoredShare {
 pub(super) struct WaitingShare {
     /// A keyed hash of the IP network from which the share was submitted.
     network: String,
+    #[serde(default)]
+    responder: Responder,
     encrypted: ByteBuf,
+}
+
+/// Where a submitted share comes from.
+#[derive(Clone)]
+pub(super) struct Sender {
+    /// A keyed hash of the IP network.
+    pub network: String,
+    pub responder: Responder,
 }
 
 impl Session {
     /// Returns a new session with the requester's share.
     pub(super) fn begin(
         share: &Share,
-        network: &str,
+        sender: Sender,
         recipient: &Recipient,
         reason: String,
         validity: Range<Timestamp>,
@@ -134,9 +153,11 @@ impl Session {
             redeal: None,
             started_at: Some(validity.start),
             expires_at: validity.end,
-            shares: vec![encrypt_share(recipient, share, network)?],
+            shares: vec![encrypt_share(recipient, share, sender)?],
             waiting: Vec::new(),
-            dropped: Vec::new(),
+            rejected: Vec::new(),
+            declines: Declines::default(),
+            audited_network: None,
             forged: Vec::new(),
             search_failed: false,
             discarded_indexes: Vec::new(),
@@ -170,6 +191,41 @@ impl Session {
         verified.chain(self.discarded_indexes.iter().copied()).sorted().collect()
     }
 
+    /// Returns whether the submitted shares have given the secret at least once.
+    pub(super) fn is_reconstructed(&self) -> bool {
+        self.shares.iter().any(|stored| stored.verified)
+    }
+
+    /// Returns how people have responded: the requester, the others who sent a share, and then those who declined.
+    pub(super) fn responses(&self) -> Vec<Response> {
+        let response = |responder: &Responder, kind| Response { responder: responder.clone(), kind };
+        let is_reconstructed = self.is_reconstructed();
+
+        let mut responses = Vec::new();
+        for (position, stored) in self.shares.iter().enumerate() {
+            let kind = match position {
+                0 => ResponseKind::Requested,
+                _ if is_reconstructed && !stored.verified => ResponseKind::NotNeeded,
+                _ => ResponseKind::Approved,
+            };
+            responses.push(response(&stored.responder, kind));
+        }
+        responses
+            .extend(self.waiting.iter().map(|waiting| response(&waiting.responder, ResponseKind::AwaitingDecryption)));
+
+        // Somebody who declined and then sent a share has changed their mind.
+        let has_approved_since = |Response { responder: decline, .. }: &Response| {
+            let mut approvals = responses.iter().map(|response| &response.responder);
+            decline.address.is_some() && approvals.any(|it| it.address == decline.address && it.at >= decline.at)
+        };
+        let declines: Vec<_> = self.declines.responses().filter(|decline| !has_approved_since(decline)).collect();
+
+        let rejected = self.rejected.iter();
+        responses.extend(rejected.map(|(sender, reason)| response(sender, ResponseKind::Rejected((*reason).into()))));
+        responses.extend(declines);
+        responses
+    }
+
     /// Guards a request to replace the custodians: fails unless the person who approves it has seen who the new
     /// custodians are (`reviewed`). Other requests always pass.
     pub(super) fn require_review(&mut self, reviewed: bool) -> Result<&mut Self> {
@@ -178,9 +234,9 @@ impl Session {
 
     /// Adds a submitted share. Different shares with the same index are accepted, so that a forged share cannot block
     /// the genuine one by arriving first.
-    pub(super) fn add_share(&mut self, share: &Share, network: &str) -> Result<()> {
+    pub(super) fn add_share(&mut self, share: &Share, sender: Sender) -> Result<()> {
         self.check_share(share).map_err(QuorumRefusal::from)?;
-        self.store_share(share, network)
+        self.store_share(share, sender)
     }
 
     fn check_share(&self, share: &Share) -> Result<(), DropReason> {
@@ -201,9 +257,9 @@ impl Session {
         Ok(())
     }
 
-    fn store_share(&mut self, share: &Share, network: &str) -> Result<()> {
+    fn store_share(&mut self, share: &Share, sender: Sender) -> Result<()> {
         let recipient = self.public_key.parse().map_err(|_| unreadable("its key"))?;
-        let candidate = encrypt_share(&recipient, share, network)?;
+        let candidate = encrypt_share(&recipient, share, sender)?;
         self.evict_candidate(share.index);
         self.shares.push(candidate);
         self.search_failed = false;
@@ -225,7 +281,8 @@ impl Session {
     }
 
     /// Queues a share that was submitted encrypted. The server can read it only with the requester's private key.
-    pub(super) fn add_encrypted_share(&mut self, network: &str, file: &str) -> Result<()> {
+    pub(super) fn add_encrypted_share(&mut self, file: &str, sender: Sender) -> Result<()> {
+        let Sender { network, responder } = sender;
         if self.waiting.iter().filter(|waiting| waiting.network == network).count() >= MAX_WAITING_PER_NETWORK {
             return Err(QuorumRefusal::TooManyWaitingFromNetwork.into());
         }
@@ -233,7 +290,7 @@ impl Session {
             return Err(QuorumRefusal::TooManyWaiting.into());
         }
         let encrypted = ByteBuf::from(file.as_bytes());
-        self.waiting.push(WaitingShare { network: network.to_owned(), encrypted });
+        self.waiting.push(WaitingShare { network, responder, encrypted });
         Ok(())
     }
 
@@ -269,10 +326,10 @@ impl Session {
     /// Decrypts the shares that were submitted encrypted. Adds each valid share to the session, and records the reason
     /// for each rejected one.
     pub(super) fn decrypt_waiting(&mut self, identity: &Identity) -> Result<()> {
-        for WaitingShare { encrypted, network } in std::mem::take(&mut self.waiting) {
+        for WaitingShare { encrypted, network, responder } in std::mem::take(&mut self.waiting) {
             match self.open_waiting(identity, &encrypted) {
-                Ok(share) => self.store_share(&share, &network)?,
-                Err(reason) => self.record_dropped(reason),
+                Ok(share) => self.store_share(&share, Sender { network, responder })?,
+                Err(reason) => self.reject(responder, reason),
             }
         }
         Ok(())
@@ -285,9 +342,13 @@ impl Session {
         Ok(share)
     }
 
-    fn record_dropped(&mut self, reason: DropReason) {
-        self.dropped.push(reason);
-        keep_newest(&mut self.dropped, MAX_DROPPED);
+    fn reject(&mut self, responder: Responder, reason: DropReason) {
+        self.rejected.push((responder, reason));
+        if self.rejected.len() > MAX_REJECTED {
+            // An account must not be able to hide its forged share behind anonymous junk.
+            let oldest_anonymous = self.rejected.iter().position(|(sender, _)| sender.address.is_none());
+            self.rejected.remove(oldest_anonymous.unwrap_or_default());
+        }
     }
 
     /// Reconstructs the secret and discards any forged shares. A failure is cached until another share is added.
@@ -321,7 +382,7 @@ impl Session {
         for (mut stored, verdict) in std::mem::take(&mut self.shares).into_iter().zip(verdicts) {
             if *verdict == Some(false) {
                 self.forged.push(stored.fingerprint);
-                self.record_dropped(DropReason::ForgedShare(stored.index));
+                self.reject(stored.responder, DropReason::ForgedShare(stored.index));
             } else {
                 stored.verified |= *verdict == Some(true);
                 self.shares.push(stored);
@@ -360,13 +421,14 @@ impl StoredShare {
     }
 }
 
-fn encrypt_share(recipient: &Recipient, share: &Share, network: &str) -> Result<StoredShare, InternalError> {
+fn encrypt_share(recipient: &Recipient, share: &Share, sender: Sender) -> Result<StoredShare, InternalError> {
     let encrypted = age::encrypt(recipient, share.encode().expose().as_bytes()).map_err(|_| unreadable("its key"))?;
     Ok(StoredShare {
         index: share.index,
         encrypted: ByteBuf::from(encrypted),
         fingerprint: Fingerprint::new(share),
-        network: network.to_owned(),
+        network: sender.network,
+        responder: sender.responder,
         verified: false,
     })
 }

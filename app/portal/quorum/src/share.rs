@@ -60,6 +60,24 @@ impl Group {
     pub fn fingerprint(&self) -> String {
         BASE64URL_NOPAD.encode(&self.commitment[1..19])
     }
+
+    /// Returns the SHA-256 hash of all fields, as base64url. A request's page finds the matching share in a vault by
+    /// this hash (`groupHashOf` in `public/quorum/share.js`). It must not get the fields themselves, with which anybody
+    /// could forge a share of this group.
+    pub fn hash(&self) -> String {
+        let digest = Sha256::new().chain_update(b"postern quorum group v1").chain_update(self.header(None)).finalize();
+        BASE64URL_NOPAD.encode(&digest)
+    }
+
+    /// Returns the bytes with which the share with this index begins. Without an index, its byte is left out.
+    fn header(&self, index: Option<u8>) -> Vec<u8> {
+        let Self { id, threshold, size, commitment, purpose } = self;
+        let (version, purpose) = match u8::try_from(purpose.len()) {
+            Ok(length @ 1..) => (VERSION_WITH_PURPOSE, [&[length], purpose.as_bytes()].concat()),
+            _ => (VERSION, Vec::new()),
+        };
+        [&[version][..], id, &[*threshold, *size], index.as_slice(), commitment, &purpose].concat()
+    }
 }
 
 /// The share of one custodian.
@@ -100,13 +118,7 @@ impl Share {
     /// Encodes the share as `PREFIX$INDEX$DATA`.
     pub fn encode(&self) -> Secret<String> {
         let prefix = self.group.prefix();
-        let Group { id, threshold, size, commitment, purpose } = &self.group;
-        let (version, purpose) = match u8::try_from(purpose.len()) {
-            Ok(length @ 1..) => (VERSION_WITH_PURPOSE, [&[length], purpose.as_bytes()].concat()),
-            _ => (VERSION, Vec::new()),
-        };
-        let body = [&[version][..], id, &[*threshold, *size, self.index], commitment, &purpose, self.bytes.expose()];
-        let body = zeroize::Zeroizing::new(body.concat());
+        let body = zeroize::Zeroizing::new([&self.group.header(Some(self.index))[..], self.bytes.expose()].concat());
         let data = zeroize::Zeroizing::new([body.as_slice(), &checksum(&prefix, &body)].concat());
         Secret::new(format!("{prefix}${}${}", self.index, BASE64URL_NOPAD.encode(&data)))
     }
@@ -227,6 +239,17 @@ mod tests {
         assert_eq!(data[..20], [&[1][..], &[0x5a; 16], &[3, 5, 2]].concat());
         let digest = Sha256::digest([b"LJNFUWS2", &data[..91]].concat());
         assert_eq!(data[91..], digest[..4]);
+    }
+
+    /// `public/tests/quorum-shares.test.js` checks the same vector.
+    #[test]
+    fn group_hash_matches_the_test_vector_and_covers_the_purpose() {
+        let example: serde_json::Value =
+            serde_json::from_str(include_str!("../../../tests/mfa/quorum/shares.json")).expect("JSON");
+        let Share { group, .. } = example["shares"][3].as_str().expect("text").parse().expect("a share");
+
+        assert_eq!(group.hash(), example["group_hash"]);
+        assert_ne!(Group { purpose: "Bank".to_owned(), ..group }.hash(), example["group_hash"]);
     }
 
     fn eq_ignoring_prefix_case(text: &str, line: &str) -> bool {

@@ -48,7 +48,16 @@ fn count(html: &str, needle: &str) -> usize {
 
 /// Strips `<template>` elements.
 fn without_templates(html: &str) -> String {
-    html.split("<template").map(|part| part.split_once("</template>").map_or(part, |(_, rest)| rest)).collect()
+    let mut depth = 0;
+    let mut outside = String::new();
+    for piece in html.split_inclusive('>') {
+        depth += count(piece, "<template");
+        if depth == 0 {
+            outside.push_str(piece);
+        }
+        depth -= count(piece, "</template>");
+    }
+    outside
 }
 
 #[test]
@@ -68,7 +77,7 @@ fn no_page_has_inline_script_or_style_or_hydration_data() {
 fn pages_have_doctype_language_one_h1_and_one_main() {
     for (name, html) in all_pages() {
         assert!(html.starts_with("<!DOCTYPE html><html lang=\"en\">"), "{name}");
-        assert_eq!(count(&html, "<h1"), 1, "{name}");
+        assert_eq!(count(&without_templates(&html), "<h1"), 1, "{name}");
         assert_eq!(count(&html, "<main"), 1, "{name}");
     }
 }

@@ -50,18 +50,16 @@ async fn audit_log_records_which_shares_approved_a_code_request() {
 }
 
 #[tokio::test]
-async fn requesters_reason_is_logged_only_once_even_if_they_get_several_codes() {
+async fn codes_are_logged_once_for_a_request_and_again_if_they_go_to_another_network() {
     let app = TestApp::open().await;
     let shares = app.deal_shares(2, 2).await;
-    let session = app.begin(&shares[0]).await;
+    let session = app.begin_from(1, &shares[0]).await;
     app.submit(&session.id, &shares[1]).await.expect("share accepted");
 
-    app.code(&session).await.expect("a code");
-    app.code(&session).await.expect("a code");
-
-    let mut values = app.logged_values("quorum.code_shown").await;
-    values.sort();
-    assert_eq!(values, ["reason: the domain expires", "shares: 1,2", "shares: 1,2"]);
+    for (host, events) in [(1, 1), (1, 1), (2, 2), (2, 2)] {
+        app.quorum.code(&session.id, network(host), session.private_key.expose()).await.done();
+        assert_eq!(app.logged_values("quorum.code_shown").await, vec!["shares: 1,2"; events]);
+    }
 }
 
 #[tokio::test]
@@ -96,7 +94,7 @@ async fn audit_log_does_not_list_a_forged_share_as_a_custodians_approval() {
     app.code(&session).await.expect("a code");
 
     app.submit(&session.id, &forged(&shares[2], 1)).await.expect("not detected");
-    app.code(&session).await.expect("a code");
+    app.quorum.code(&session.id, network(2), session.private_key.expose()).await.done();
 
     assert_eq!(app.logged_values("quorum.code_shown").await, ["shares: 1,2"; 2]);
 }

@@ -18,7 +18,7 @@ pub(super) fn forged(share: &str, offset: u8) -> String {
 }
 
 async fn submit_from(app: &TestApp, id: &SessionId, host: u8, share: &str) -> Result<ShareStatus, QuorumRefusal> {
-    app.quorum.submit_share(id, network(host), SubmittedShare::Plain(share)).await.or_refusal()
+    app.quorum.submit_share(id, network(host), None, SubmittedShare::Plain(share)).await.or_refusal()
 }
 
 #[tokio::test]
@@ -41,8 +41,8 @@ async fn attacker_cannot_block_a_quorum_by_submitting_a_forged_share_for_every_c
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 
     let progress = app.quorum.progress(&session.id).await.or_refusal().expect("progress");
-    assert!(progress.dropped.contains(&QuorumRefusal::ForgedShare(2)), "{:?}", progress.dropped);
-    assert!(progress.dropped.contains(&QuorumRefusal::ForgedShare(4)), "{:?}", progress.dropped);
+    let reasons = app.rejections(&session).await;
+    assert!([2, 4].iter().all(|index| reasons.contains(&QuorumRefusal::ForgedShare(*index))), "{reasons:?}");
     assert_eq!(progress.provided, 3, "forged ones do not count any more");
 }
 

@@ -6,5 +6,6 @@ mod audit;
 mod forged;
 mod redeal;
 mod requesters;
+mod responses;
 mod sessions;
 mod setup;

@@ -48,7 +48,7 @@ impl TestApp {
 
     async fn approve(&self, redeal: &NewQuorumSession, share: &str) -> Result<ShareStatus, QuorumRefusal> {
         let share = SubmittedShare::Plain(share);
-        self.quorum.submit_share_after_viewing(&redeal.id, network(1), share).await.or_refusal()
+        self.quorum.submit_share_after_viewing(&redeal.id, network(1), None, share).await.or_refusal()
     }
 
     async fn redeal(&self, redeal: &NewQuorumSession) -> Result<(), QuorumRefusal> {

@@ -9,7 +9,7 @@ use super::setup::HOUR;
 use crate::harness::accounts::{email_account, report_latest};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, network};
 
-async fn identify(visitor: &Visitor) -> Participant {
+pub(super) async fn identify(visitor: &Visitor) -> Participant {
     let state = visitor.app.portal.identity.sessions.load_state(&visitor.context).await.done();
     Participant::new(&state).done()
 }
@@ -71,7 +71,10 @@ async fn new_custodians_can_still_collect_their_shares_after_the_requesters_acco
     let redeal =
         RedealRequest { session: request(&requester, &shares[0]), threshold: 2, names: Vec::new(), recipients };
     let session = app.quorum.begin_redeal(network(1), redeal).await.done();
-    app.quorum.submit_share_after_viewing(&session.id, network(1), SubmittedShare::Plain(&shares[1])).await.done();
+    app.quorum
+        .submit_share_after_viewing(&session.id, network(1), None, SubmittedShare::Plain(&shares[1]))
+        .await
+        .done();
     app.quorum.redeal(&session.id, network(1), session.private_key.expose()).await.done();
 
     app.portal.admin.accounts().delete(&ADA).await.done();

@@ -63,11 +63,8 @@ async fn encrypted_shares_are_validated_only_when_the_requester_asks_for_the_cod
 
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
     let progress = app.quorum.progress(&session.id).await.or_refusal().expect("progress");
-    assert!(
-        matches!(progress.dropped[..], [QuorumRefusal::InvalidShare(_), QuorumRefusal::DuplicateShare(2)]),
-        "{:?}",
-        progress.dropped
-    );
+    let reasons = app.rejections(&session).await;
+    assert!(matches!(reasons[..], [QuorumRefusal::InvalidShare(_), QuorumRefusal::DuplicateShare(2)]), "{reasons:?}");
     assert_eq!((progress.provided, progress.waiting), (3, 0));
 }
 
@@ -94,7 +91,7 @@ async fn quorum_session_accepts_only_a_limited_number_of_encrypted_shares_at_a_t
 
     for bad in ["", "junk", "-----BEGIN AGE ENCRYPTED FILE-----", &"x".repeat(5000)] {
         let submitted = SubmittedShare::Encrypted(bad);
-        let result = app.quorum.submit_share(&session.id, network(9), submitted).await.or_refusal();
+        let result = app.quorum.submit_share(&session.id, network(9), None, submitted).await.or_refusal();
         assert_eq!(result, Err(QuorumRefusal::NotEncrypted), "{bad:.40}");
     }
 }
@@ -321,7 +318,7 @@ async fn quorum_operations_are_rate_limited_per_ip_network() {
     assert!(matches!(app.submit(&session.id, &shares[1]).await, Err(QuorumRefusal::TooManyRequests { .. })));
 
     app.quorum
-        .submit_share(&session.id, network(2), SubmittedShare::Plain(&shares[1]))
+        .submit_share(&session.id, network(2), None, SubmittedShare::Plain(&shares[1]))
         .await
         .or_refusal()
         .expect("from elsewhere");

@@ -2,8 +2,8 @@
 
 use postern_core::model::Secret;
 use postern_quorum::{
-    Deal, NewQuorumSession, QuorumRefusal, QuorumSessionRequest, SessionId, ShareSet, ShareStatus, SharedSecret,
-    SubmittedShare,
+    Deal, NewQuorumSession, QuorumRefusal, QuorumSessionRequest, ResponseKind, SessionId, ShareSet, ShareStatus,
+    SharedSecret, SubmittedShare,
 };
 
 use crate::harness::{ResultExt, TestApp, network};
@@ -65,7 +65,7 @@ impl TestApp {
     }
 
     pub(super) async fn submit(&self, id: &SessionId, share: &str) -> Result<ShareStatus, QuorumRefusal> {
-        self.quorum.submit_share(id, network(1), SubmittedShare::Plain(share)).await.or_refusal()
+        self.quorum.submit_share(id, network(1), None, SubmittedShare::Plain(share)).await.or_refusal()
     }
 
     /// Encrypts a share to the session's `age` public key and submits it.
@@ -77,7 +77,7 @@ impl TestApp {
     ) -> Result<ShareStatus, QuorumRefusal> {
         let recipient: age::x25519::Recipient = session.public_key.parse().expect("a recipient");
         let file = age::encrypt_and_armor(&recipient, text.as_bytes()).expect("an age file");
-        self.quorum.submit_share(&session.id, network(host), SubmittedShare::Encrypted(&file)).await.or_refusal()
+        self.quorum.submit_share(&session.id, network(host), None, SubmittedShare::Encrypted(&file)).await.or_refusal()
     }
 
     pub(super) async fn code(&self, session: &NewQuorumSession) -> Result<String, QuorumRefusal> {
@@ -86,6 +86,13 @@ impl TestApp {
             .await
             .or_refusal()
             .map(|code| code.digits.expose().clone())
+    }
+
+    /// Returns why the session has discarded shares, oldest first.
+    pub(super) async fn rejections(&self, session: &NewQuorumSession) -> Vec<QuorumRefusal> {
+        let responses = self.quorum.progress(&session.id).await.done().responses.into_iter();
+        let reason = |kind| if let ResponseKind::Rejected(reason) = kind { Some(reason) } else { None };
+        responses.filter_map(|response| reason(response.kind)).collect()
     }
 
     pub(super) fn expected_code(&self) -> String {

@@ -15,8 +15,8 @@ const BUDGET: [(&str, usize); 7] = [
     ("/", 21_300),
     ("/totp", 23_300),
     ("/sign-in", 20_000),
-    ("/quorum/split", 36_000),
-    ("/vault", 36_000),
+    ("/quorum/split", 41_000),
+    ("/vault", 28_000),
     ("/api/docs", 27_000),
     ("/api/docs/applications", 37_500),
 ];

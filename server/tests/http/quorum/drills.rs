@@ -37,14 +37,14 @@ on_each_store! {
         let drill_page = ada.submit(&split, "/quorum/drills", &[]).await;
         drill_page.page(200, "Do you still have your share?");
         assert_eq!(custodian_statuses(&drill_page), ["Not yet"; 3]);
-        assert_eq!(drill_page.texts("[aria-labelledby=answers-title] dt"), ["Ada", "Byron", "Custodian 3"]);
+        assert_eq!(drill_page.texts("[aria-labelledby=answers-title] dt"), ["Ada", "Byron", "Person 3"]);
 
         let answered = answer_drill(&mut byron, (&drill_page, &drill_page), &shares[1]).await;
         let answered = byron.follow(answered).await;
         assert!(answered.flash_message().expect("a message").starts_with("Your answer was recorded."), "{answered:?}");
         assert_eq!(custodian_statuses(&answered), ["Not yet", "just now", "Not yet"]);
         let reloaded = ada.get(&drill_page.path).await;
-        assert!(reloaded.text().contains("1 of 3 custodians"));
+        assert!(reloaded.text().contains("1 of 3 people"));
         let stored = app.dump_store();
         let part = &shares[1].trim().as_bytes()[90..];
         assert!(!stored.windows(part.len()).any(|window| window == part));

@@ -17,7 +17,7 @@ use crate::quorum::api::{KEY, URI, age_encrypt, expected_totp, phone_with};
 pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec<String> {
     let page = browser.get("/quorum/split").await;
     let split = browser.post(&page, "/quorum/split", &[("key", URI), ("size", size), ("threshold", threshold)]).await;
-    split.page(200, "Give out these shares now");
+    split.page(200, "Give each person their share");
     split.texts("article code[role=group]").iter().map(|share| share.trim().to_owned()).collect()
 }
 
@@ -46,6 +46,10 @@ fn approval_status(response: &TestResponse) -> String {
     response.texts("#live [role=status]").concat()
 }
 
+fn people(response: &TestResponse) -> Vec<String> {
+    response.texts("#live li")
+}
+
 fn contains_text(response: &TestResponse, secret: &str) -> bool {
     format!("{response:?}").contains(secret)
 }
@@ -60,25 +64,25 @@ on_each_store! {
         assert_eq!(shares.len(), 5);
         let (page, path) = request_code(&mut ada, &shares[0], "The domain <b>expires</b>").await;
         page.page(200, "Waiting for 2 more approvals");
-        assert!(page.text().contains("The domain <b>expires</b>") && digits(&page).is_empty());
+        assert!(digits(&page).is_empty());
         assert_eq!(page.texts("#link"), [format!("{}{path}", app.origin)]);
-        assert_eq!(approval_status(&page), "1 of 3");
+        assert_eq!(approval_status(&page), "1 of 3 approvals");
 
         let custodian_page = byron.get(&path).await;
-        custodian_page.page(200, "Approve a code request");
-        assert!(custodian_page.text().contains("Not verified") && custodian_page.text().contains("The domain <b>expires</b>"));
+        custodian_page.page(200, "Approve this request?");
+        assert!(custodian_page.text().contains("We can’t tell who is asking.") && custodian_page.text().contains("The domain <b>expires</b>"));
         assert!(!custodian_page.has_form(&format!("{path}/end")) && !contains_text(&custodian_page, "AGE-SECRET"));
         let joined = approve(&mut byron, &path, &format!("  {}\n", shares[1])).await;
-        joined.page(200, "Approve a code request");
-        assert_eq!(joined.flash_message().as_deref(), Some(&*format!("{} {}", "Your share was accepted.", "You can close this page.")));
-        assert_eq!(approval_status(&joined), "2 of 3");
+        joined.page(200, "Waiting for 1 more approval");
+        assert_eq!(joined.flash_message().as_deref(), Some("You approved this request. You can close this page."));
+        assert_eq!(approval_status(&joined), "2 of 3 approvals");
         assert_eq!(byron.get(&path).await.flash_message(), None, "shown once");
         assert!(digits(&ada.get(&path).await).is_empty(), "two are too few");
 
         let tek = custodian_page.texts("#tek").concat();
         let queued = approve(&mut charles, &path, &age_encrypt(&shares[2], &tek)).await;
         assert!(queued.flash_message().expect("a message").contains("Your encrypted share was received."), "{queued:?}");
-        assert_eq!(approval_status(&queued), "2 of 3, and 1 encrypted share is waiting");
+        assert_eq!(people(&queued)[2], "Someone who isn’t signed in Sent an encrypted share just now, which hasn’t been checked yet");
 
         let code = ada.get(&path).await;
         code.page(200, "Your request was approved");
@@ -86,14 +90,14 @@ on_each_store! {
         assert!(!contains_text(&code, KEY), "the secret is never shown");
         for other in [&mut byron, &mut charles] {
             let custodian_page = other.get(&path).await;
-            assert!(digits(&custodian_page).is_empty() && custodian_page.text().contains("Enough custodians have approved. Only the person who asked can see the code."), "{custodian_page:?}");
+            assert!(digits(&custodian_page).is_empty() && custodian_page.text().contains("Enough people have approved. Only the person who asked can see the code."), "{custodian_page:?}");
             assert!(!custodian_page.has_form(&format!("{path}/shares")));
         }
         app.advance(61);
         assert_eq!(digits(&ada.get(&path).await), [expected_totp(app.unix_time())], "a fresh one");
 
         let unauthorized = byron.post_form(&format!("{path}/end"), &[]).await;
-        byron.follow(unauthorized).await.page(200, "Approve a code request");
+        byron.follow(unauthorized).await.page(200, "This request was approved");
         let page = ada.get(&path).await;
         ada.submit(&page, &format!("{path}/end"), &[]).await.page(410, "You ended this request");
         for browser in [&mut ada, &mut byron] {
@@ -123,13 +127,13 @@ on_each_store! {
         }
 
         for (field, value, message) in [
-            ("key", "not a key", "This key can’t be shared."),
+            ("key", "not a key", "This secret can’t be split."),
             ("size", "256", "Check the numbers."),
             ("size", "five", "Check the numbers."),
             ("threshold", "1", "Check the numbers."),
             ("names", "1\n2\n3\n4", "Check the names."),
             ("ages", "age1nobody\n2\n3", "The key on line 1 isn’t valid."),
-            ("ages", "age1nobody", "The number of public keys doesn’t match the number of custodians."),
+            ("ages", "age1nobody", "The number of public keys doesn’t match the number of people."),
         ] {
             let rejected = ada.post(&checked, "/quorum/split", &[(field, value)]).await;
             rejected.page(422, "Split a secret");
@@ -139,8 +143,8 @@ on_each_store! {
         }
 
         let split = ada.post(&checked, "/quorum/split", &[]).await;
-        split.page(200, "Give out these shares now");
-        assert_eq!(split.texts("article h2"), ["Ada", "Byron", "Custodian 3"]);
+        split.page(200, "Give each person their share");
+        assert_eq!(split.texts("article h2"), ["Ada", "Byron", "Person 3"]);
         assert!(!contains_text(&split, KEY) && ada.cookies.is_empty());
 
         let stored = app.dump_store();
@@ -174,12 +178,12 @@ on_each_store! {
         let (_, path) = request_code(&mut ada, &shares[0], "").await;
         for (share, message) in [
             (shares[0].as_str(), "Share 1 has already been used for this request."),
-            (&others[1], "This share belongs to a different group."),
+            (&others[1], "This share belongs to a different secret."),
             (&shares[1].replace("$2$", "$3$"), "This share contains a mistake."),
             ("-----BEGIN AGE ENCRYPTED FILE-----", "This encrypted share can’t be read."),
         ] {
             let rejected = approve(&mut byron, &path, share).await;
-            rejected.page(422, "Approve a code request");
+            rejected.page(422, "Approve this request?");
             assert!(rejected.flash_message().expect("a message").starts_with(message), "{:?}", rejected.flash_message());
             assert!(contains_text(&rejected, share), "the input is redisplayed");
         }
@@ -187,9 +191,9 @@ on_each_store! {
         let tek = byron.get(&path).await.texts("#tek").concat();
         approve(&mut byron, &path, &age_encrypt(&others[0], &tek)).await;
         let page = ada.get(&path).await;
-        assert_eq!(page.texts("[aria-labelledby=dropped-title] li"), ["This share belongs to a different group."]);
+        assert!(people(&page)[1].ends_with("Sent a share that was rejected. This share belongs to a different secret."));
 
-        assert!(approve(&mut byron, &path, &shares[2]).await.flash_message().expect("a message").contains("Your share was accepted."));
+        assert!(approve(&mut byron, &path, &shares[2]).await.flash_message().expect("a message").contains("You approved this request."));
         assert_eq!(digits(&ada.get(&path).await), [expected_totp(app.unix_time())]);
     }
 
@@ -212,10 +216,11 @@ on_each_store! {
         assert_eq!(next().await, Some(format!("event: progress\ndata: {progress}\n\n")));
 
         approve(&mut app.browser(), &path, &shares[1]).await;
-        let expected = "event: progress\ndata: {\"provided\":2,\"waiting\":0,\"complete\":true}\n\n";
+        let expected = "event: progress\ndata: {\"provided\":2,\"waiting\":0,\"approved\":1,\"responses\":2,\"complete\":false}\n\n";
         assert_eq!(next().await.as_deref(), Some(expected));
 
         let page = ada.get(&path).await;
+        assert_eq!(next().await, Some(expected.replace("false", "true")));
         ada.submit(&page, &format!("{path}/end"), &[]).await;
         assert_eq!(next().await.as_deref(), Some("event: over\ndata: over\n\n"));
         assert_eq!(next().await, None);
@@ -295,7 +300,7 @@ async fn requesters_private_key_is_kept_only_in_a_cookie_scoped_to_the_request_p
     eve.cookies.insert("__Secure-postern-quorum".to_owned(), "AGE-SECRET-KEY-1".to_owned());
     eve.cookies.insert("__Secure-postern-flash".to_owned(), "<b>".to_owned());
     let custodian_page = eve.get(&path).await;
-    custodian_page.page(200, "Approve a code request");
+    custodian_page.page(200, "Approve this request?");
     assert!(custodian_page.flash_message().is_none() && !contains_text(&custodian_page, "<b>"));
 }
 
@@ -308,6 +313,7 @@ async fn get_request_to_a_forms_submit_url_redirects_to_the_page_with_the_form()
         ("/quorum/drills", "/quorum"),
         ("/quorum/drills/some-id/answers", "/quorum/drills/some-id"),
         ("/quorum/some-id/shares", "/quorum/some-id"),
+        ("/quorum/some-id/decline", "/quorum/some-id"),
         ("/quorum/some-id/end", "/quorum/some-id"),
         ("/quorum/some-id/redeal", "/quorum/some-id"),
     ] {
@@ -357,16 +363,15 @@ async fn custodians_see_the_email_address_of_a_signed_in_requester() {
     let (_, path) = request_code(&mut ada, &shares[0], "From grace@example.org").await;
 
     let page = approve(&mut app.browser(), &path, &shares[1]).await;
-    assert_eq!(page.texts(".requested-by strong, .requested-by .pill"), [ADA, "Verified"]);
-    assert_eq!(page.texts("q, q + p"), ["From grace@example.org", "Typed by the requester"]);
-    assert!(!page.text().contains("We can’t verify"));
+    assert_eq!(people(&page)[0], format!("{ADA} Made this request just now"));
+    assert_eq!(page.texts(".reason"), ["Their reason From grace@example.org"]);
 
     ada.get(&path).await.page(200, "Your request was approved");
     ada.api_post("/quorum/sessions", serde_json::json!({ "first_share": shares[0] })).await.expect(200);
     let query = AuditQuery { action: Some("quorum".into()), ..AuditQuery::default() };
     let events = app.services().admin.audit().events(&query, None).await.expect("a store").items;
-    assert_eq!(events.len(), 4, "{events:?}");
-    for event in events {
+    assert_eq!(events.len(), 5, "{events:?}");
+    for event in events.into_iter().filter(|event| serde_json::json!(event)["action"] != "quorum.approved") {
         assert_eq!(event.actor.as_deref(), Some("ada.byron"), "{event:?}");
         assert_eq!(serde_json::json!(event)["address"], ADA);
     }
@@ -385,7 +390,7 @@ async fn lookalike_domain_of_a_requester_is_shown_in_punycode() {
     let shares = deal(&mut eve, ("2", "2")).await;
     let (_, path) = request_code(&mut eve, &shares[0], "").await;
 
-    assert_eq!(app.browser().get(&path).await.texts(".requested-by strong"), [punycode]);
+    assert_eq!(app.browser().get(&path).await.texts(".lede strong")[0], punycode);
 
     let query = AuditQuery { action: Some("quorum".into()), ..AuditQuery::default() };
     let events = app.services().admin.audit().events(&query, None).await.expect("a store").items;
@@ -405,8 +410,8 @@ async fn custodians_see_a_requester_who_has_not_finished_signing_in_as_unverifie
     let (_, path) = request_code(&mut eve, &shares[0], ADA).await;
 
     let page = app.browser().get(&path).await;
-    assert_eq!(page.texts(".requested-by strong, .requested-by .pill"), ["an unknown person", "Not verified"]);
-    assert!(page.text().contains("We can’t verify who is asking."));
+    assert_eq!(people(&page), ["Someone who isn’t signed in Made this request just now"]);
+    assert!(page.text().contains("We can’t tell who is asking."));
 }
 
 #[tokio::test]
@@ -416,7 +421,7 @@ async fn pasted_link_is_opened_only_if_it_is_a_quorum_request_of_this_portal() {
     let origin = &app.origin;
     let path = "/quorum/p9Qmdm3yT0mXcJ9mUuVZ1g";
 
-    let opened = browser.post_form("/quorum", &[("link", &format!(" {origin}{path}?from=chat\n"))]).await;
+    let opened = browser.post_form("/quorum/approve", &[("link", &format!(" {origin}{path}?from=chat\n"))]).await;
     assert_eq!(opened.location().as_deref(), Some(path));
 
     for link in [
@@ -426,6 +431,49 @@ async fn pasted_link_is_opened_only_if_it_is_a_quorum_request_of_this_portal() {
         format!("{origin}{path}/end"),
         String::new(),
     ] {
-        browser.post_form("/quorum", &[("link", &link)]).await.page(422, "Quorum");
+        browser.post_form("/quorum/approve", &[("link", &link)]).await.page(422, "Approve a request");
+    }
+}
+
+#[tokio::test]
+async fn visitor_signs_in_from_a_request_returns_to_it_and_is_named_when_they_decline() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ben = app.browser();
+    let shares = deal(&mut ben, ("2", "2")).await;
+    let (_, path) = request_code(&mut ben, &shares[0], "").await;
+    let mut ada = app.browser();
+
+    let sign_in = ada.get(&path).await.attribute(".remarks a[href^='/sign-in']", "href").expect("a link");
+    let page = ada.open(&sign_in).await;
+    let page = ada.submit(&page, forms::SEND, &[("address", ADA)]).await;
+    let page = ada.submit(&page, forms::CHECK, &[("code", &wait_for_code(&app, ADA, 0).await)]).await;
+    assert_eq!(page.path, path);
+    assert_eq!(people(&page)[1], format!("{ADA} (you) Yours is the last approval needed"));
+
+    let page = ada.submit(&page, &format!("{path}/decline"), &[]).await;
+
+    assert!(page.flash_message().expect("a message").starts_with("You declined this request."));
+    assert!(page.has_form(&format!("{path}/shares")));
+    assert_eq!(people(&ben.get(&path).await), ["You Made this request just now", &format!("{ADA} Declined just now")]);
+}
+
+/// Whoever had the header could forge a share, and make requests that look genuine (`Group::hash`).
+#[tokio::test]
+async fn request_page_has_neither_the_header_of_its_shares_nor_a_refused_share_from_a_vault() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = app.browser();
+    let shares = deal(&mut ada, ("2", "2")).await;
+    let (_, path) = request_code(&mut ada, &shares[0], "").await;
+    let mut eve = app.browser();
+    let page = eve.get(&path).await;
+    let from_vault = [("share", &*shares[0]), ("from_vault", "1"), ("lifetime", "5")];
+
+    let refused = eve.post_form(&format!("{path}/shares"), &from_vault[..2]).await;
+    let not_asked = eve.post_form("/quorum/ask", &from_vault).await;
+
+    let data = shares[0].rsplit('$').next().expect("data");
+    for (response, status) in [(page, 200), (refused, 422), (not_asked, 422)] {
+        assert_eq!(response.status, status);
+        assert!(!contains_text(&response, &data[4..20]) && !contains_text(&response, &data[28..52]));
     }
 }

@@ -28,20 +28,20 @@ on_each_store! {
         let shares = deal(&mut ada, ("2", "2")).await;
         let keys = KEYS.join("\r\n");
         let page = ada.get("/quorum/redeal").await;
-        page.page(200, "Replace the custodians");
+        page.page(200, "Replace the shares");
         let inputs = [("share", &*shares[0]), ("names", "Dora\nEmma"), ("ages", &keys), ("threshold", "2")];
         let bad = [&inputs[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
         let rejected = ada.post(&page, "/quorum/redeal", &bad).await;
-        rejected.page(422, "Replace the custodians");
+        rejected.page(422, "Replace the shares");
         assert!(rejected.flash_message().expect("a message").starts_with("The key on line 1 isn’t valid."));
         let request_page = ada.submit(&page, "/quorum/redeal", &inputs).await;
-        request_page.page(200, "Your request for new custodians");
+        request_page.page(200, "Waiting for 1 more approval");
         let path = request_page.path.clone();
         let replace = format!("{}/redeal", request_page.path);
         assert!(!request_page.has_form(&replace));
 
         let custodian_page = byron.get(&path).await;
-        custodian_page.page(200, "Approve new custodians");
+        custodian_page.page(200, "Approve this request?");
         assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dt")[..2], ["Dora", "Emma"]);
         assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dd code")[0].len(), 32, "a fingerprint");
         // Approval through the API is rejected, because the API does not show the new custodians' fingerprints.
@@ -82,6 +82,8 @@ on_each_store! {
 
         let error_page = ada.get(&request_page.path).await;
         assert!(error_page.flash_message().expect("a message").starts_with("No code could be created."));
+        let path = request_page.path;
+        assert!(byron.get(&path).await.has_form(&format!("{path}/shares")), "a genuine share can still be sent");
     }
 }
 
@@ -98,7 +100,7 @@ async fn form_for_replacing_custodians_requires_a_public_key_for_each_new_custod
 
         let refused = anna.post(&page, "/quorum/redeal", &inputs).await;
 
-        assert!(refused.flash_message().expect("a message").starts_with("Each new custodian needs a public key."));
+        assert!(refused.flash_message().expect("a message").starts_with("Each person needs a public key."));
         assert_eq!(refused.attributes("[aria-invalid]", "name"), ["ages"]);
         assert_eq!(refused.attributes("details[open] a", "href"), ["/quorum/ask", "/quorum/split"]);
     }
@@ -135,7 +137,7 @@ mod slow {
 
                 let mut page = ada.get(&ready.path).await;
                 if page.has_form(&replace) {
-                    assert_eq!(page.texts(".approvals [role=status]"), ["2 of 2"], "call {call}");
+                    assert_eq!(page.texts(".approvals [role=status]"), ["2 of 2 approvals"], "call {call}");
                     page = ada.submit(&page, &replace, &[]).await;
                 }
                 page.page(200, "The shares were replaced");

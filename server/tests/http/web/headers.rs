@@ -37,7 +37,7 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
         || ["/quorum/", "/api/docs"].iter().any(|prefix| response.path.starts_with(prefix));
     let extra_directives = if ["/vault", "/vault/offline"].contains(&response.path.as_str()) {
         " blob:; connect-src 'self'; manifest-src 'self'; worker-src 'self'"
-    } else if uses_fetch && response.path != "/quorum/split" {
+    } else if uses_fetch {
         "; connect-src 'self'"
     } else {
         ""
@@ -69,7 +69,7 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
         assert_eq!(values, [value], "{context}: {name}");
     }
     let permissions = response.header("permissions-policy").expect("a policy");
-    let has_share_field = response.path.starts_with("/quorum/") && response.path != "/quorum/split";
+    let has_share_field = response.path.starts_with("/quorum/");
     let camera =
         if extra_directives.contains("manifest-src") || has_share_field { "camera=(self)" } else { "camera=()" };
     for denied in [camera, "geolocation=()", "microphone=()", "usb=()", "publickey-credentials-get=(self)"] {

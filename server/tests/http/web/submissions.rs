@@ -248,7 +248,7 @@ on_each_store! {
             let page = browser.get("/quorum/split").await;
             let split = submit_concurrently(&browser, count, &page, "/quorum/split", &inputs).await;
             assert_identical(&split, 200);
-            split[0].page(200, "Give out these shares now");
+            split[0].page(200, "Give each person their share");
             let other = browser.get("/quorum/split").await;
             assert_ne!(browser.post(&other, "/quorum/split", &inputs).await.body, split[0].body, "another page, another deal");
         }

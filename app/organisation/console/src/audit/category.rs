@@ -131,8 +131,10 @@ impl Category {
             | Action::CommandRun
             | Action::EventsDropped
             | Action::LogLevelChanged
+            | Action::QuorumApproved
             | Action::QuorumCodeShown
             | Action::QuorumDealt
+            | Action::QuorumDeclined
             | Action::QuorumRedealt
             | Action::QuorumRequested
             | Action::SigningKeysRotated

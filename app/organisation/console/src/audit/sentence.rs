@@ -135,8 +135,10 @@ fn template(event: &AuditEvent) -> String {
             with_slots!("console-event-admin-refused-for", actor, subject)
         }
         Action::AdminRefused => with_slots!("console-event-admin-refused", actor),
+        Action::QuorumApproved => with_slots!("console-event-quorum-approved", actor, quorum),
         Action::QuorumCodeShown => with_slots!("console-event-quorum-code-shown", actor, quorum),
         Action::QuorumDealt => with_slots!("console-event-quorum-dealt", actor, quorum),
+        Action::QuorumDeclined => with_slots!("console-event-quorum-declined", actor, quorum),
         Action::QuorumRedealt => with_slots!("console-event-quorum-redealt", actor, quorum),
         Action::QuorumRequested => with_slots!("console-event-quorum-requested", actor, quorum),
         Action::RecoveryCodesRenewed => with_slots!("console-event-codes-renewed", actor),

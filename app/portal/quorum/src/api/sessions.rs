@@ -218,6 +218,7 @@ async fn submit_share(
     State(quorum): State<Quorum>,
     Extension(network): Extension<Network>,
     Path(id): Path<String>,
+    creator: Creator,
     JsonOrForm(BringShare { share, encrypted_share }): JsonOrForm<BringShare>,
 ) -> ApiResult<(StatusCode, &'static str)> {
     let share = match (&share, &encrypted_share) {
@@ -225,7 +226,8 @@ async fn submit_share(
         (None, Some(file)) => SubmittedShare::Encrypted(file.expose()),
         _ => return Err(Problem::new(problem_kind::MALFORMED, "Send either share or encrypted_share.")),
     };
-    Ok(match quorum.submit_share(&session_id(&id)?, network, share).await? {
+    let approver = Participant::signed_in(&creator).await?;
+    Ok(match quorum.submit_share(&session_id(&id)?, network, approver.as_ref(), share).await? {
         ShareStatus::Counted => (StatusCode::OK, "share joined"),
         ShareStatus::Waiting => (StatusCode::ACCEPTED, "share waiting"),
     })

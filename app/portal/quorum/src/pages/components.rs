@@ -1,16 +1,9 @@
 //! Components that several quorum pages share.
 
 use http::StatusCode;
-use postern_core::model::EmailAddress;
 use postern_web::ui::prelude::*;
 
 use crate::error::QuorumRefusal;
-use crate::service::Progress;
-
-/// Returns the URL path of a script in `public/`.
-pub fn script_path(name: &str) -> Option<String> {
-    site().assets.script(name).map(|script| script.path.clone())
-}
 
 /// The portal's origin and the current time, for display on the quorum pages.
 #[derive(Clone)]
@@ -25,55 +18,74 @@ impl SiteInfo {
     }
 }
 
-/// Returns the name, or "Custodian 3" if it is empty.
+/// Returns the name, or "Person 3" if it is empty.
 pub fn custodian_name(name: String, index: usize) -> String {
     if name.is_empty() { t!("quorum-unnamed", index = index) } else { name }
 }
 
-/// Returns a display name for a set of shares, such as "Registrar (UF6FKOEX)". The name says what the secret is for,
-/// followed by the ID with which each share starts.
-pub fn group_name(Progress { purpose, prefix, .. }: &Progress) -> String {
-    if purpose.is_empty() { t!("quorum-unnamed-group", prefix = prefix) } else { format!("{purpose} ({prefix})") }
+/// Returns what the pages call the account that a quorum protects: its purpose, or else the prefix of its shares.
+pub fn account_name(purpose: &str, prefix: &str) -> String {
+    if purpose.is_empty() { prefix } else { purpose }.to_owned()
 }
 
-/// Shows the invitation link for other custodians, as text and as a QR code.
+/// Sets text that somebody has typed apart from the sentence around it.
+pub fn emphasised(text: String) -> AnyView {
+    view! { <strong><bdi>{text}</bdi></strong> }.into_any()
+}
+
+/// A card with remarks below it.
 #[component]
-pub fn InviteLink(link: String) -> impl IntoView {
+pub fn CardWithRemarks(remarks: AnyView, children: Children) -> impl IntoView {
+    view! {
+        <CardPage class="remarked">
+            <div class="card-page quorum-card">{children()}</div>
+            <div class="remarks">{remarks}</div>
+        </CardPage>
+    }
+}
+
+/// A link that looks like a card.
+#[component]
+pub fn TaskLink(icon: IconName, words: Message, #[prop(into)] href: String) -> impl IntoView {
+    view! {
+        <a class="item task" href=href>
+            <span class="item-icon"><Icon name=icon /></span>
+            <span class="item-words"><strong>{words.title}</strong>" "<span class="item-facts">{words.text}</span></span>
+            <Icon name=IconName::ArrowRight />
+        </a>
+    }
+}
+
+/// Draws share number `index` of `size` as a slice of a circle. In a template, a script sets both.
+#[component]
+pub fn Wedge(#[prop(into)] index: String, #[prop(into)] size: String) -> impl IntoView {
+    let dashes = format!("0 {index} 1 {size}");
+    let length: Option<u8> = size.parse().ok();
+    view! {
+        <svg class="wedge" viewBox="0 0 4 4" aria-hidden="true">
+            <circle cx="2" cy="2" r="1" pathLength=length stroke-dasharray=dashes />
+        </svg>
+    }
+}
+
+/// Shows a link for the other people, to copy or to scan.
+#[component]
+pub fn InviteLink(link: String, kind: Kind) -> impl IntoView {
     view! {
         <div class="invite-link">
-            <QrCode text=link.clone() label=t!("quorum-link-qr-label") />
-            <CopyBox
-                id="link"
-                text=link
-                label=t!("quorum-link")
-                copy=t!("quorum-copy-link")
-                copied=t!("quorum-copied")
-                not_copied=t!("quorum-not-copied")
-            />
+            <p class="key" dir="ltr"><code id="link" translate="no" role="group" aria-label=t!("quorum-link")>{link.clone()}</code></p>
+            <CopyText of="link" label=t!("quorum-copy-link") class=kind.class() />
+            <Disclosure summary=t!("quorum-link-qr")>
+                <QrCode text=link label=t!("quorum-link-qr-label") />
+            </Disclosure>
         </div>
     }
 }
 
-/// Shows the requester's verified email address, or a warning if there is none. Names are not shown, because a
-/// requester could type a name to impersonate somebody.
+/// A button that copies the text of the element with the id `of`.
 #[component]
-pub fn RequestedBy(label: String, address: Option<EmailAddress>) -> impl IntoView {
-    let (who, text, tone) = match address {
-        Some(address) => {
-            // Show Punycode, because a Unicode domain can look exactly like the organisation's (a homograph attack).
-            let address = address.to_punycode();
-            (view! { <Address address /> }.into_any(), t!("quorum-verified"), Tone::Positive)
-        }
-        None => (t!("quorum-who-unknown").into_any(), t!("quorum-unverified"), Tone::Warning),
-    };
-
-    view! {
-        <div class="item requested-by">
-            <span class="item-icon"><Icon name=IconName::User /></span>
-            <p class="item-words"><span class="item-facts">{label}</span>" "<strong>{who}</strong></p>
-            <Badge text tone />
-        </div>
-    }
+pub fn CopyText(#[prop(into)] of: String, label: String, class: &'static str) -> impl IntoView {
+    view! { <CopyButton of copy=label copied=t!("quorum-copied") not_copied=t!("quorum-not-copied") class icon=IconName::Copy /> }
 }
 
 /// A link back to `/quorum`, for pages that have no navigation bar.
@@ -82,38 +94,37 @@ pub fn HomeLink() -> impl IntoView {
     view! { <div class="links"><ButtonLink label=t!("quorum-to-quorum") href=Page::QUORUM.path() kind=Kind::Quiet /></div> }
 }
 
-/// The script that unhides [`QrButtons`] and handles their clicks.
-pub const QR_SCRIPT: &str = "quorum/qr-buttons.js";
+/// The script that unhides [`ScanButton`] and handles its clicks.
+pub const SCAN_SCRIPT: &str = "quorum/scan.js";
 
-/// Buttons that read a QR code into the enclosing text field. The page must load [`QR_SCRIPT`].
+/// Reads a QR code into the enclosing text field, with the camera or from a picture. The page must load
+/// [`SCAN_SCRIPT`].
 #[component]
-pub fn QrButtons(
-    /// Whether to offer scanning with the camera, in addition to choosing an image file.
-    #[prop(optional)]
-    camera: bool,
-) -> impl IntoView {
+pub fn ScanButton() -> impl IntoView {
     view! {
-        <div class="copy picture" hidden=true data-qr="" data-none=t!("quorum-no-picture") data-failed=t!("quorum-script-failed")>
-            {camera.then(|| view! { <Camera /> })}
-            <label class="button quiet small">
-                {t!("quorum-picture")} <input type="file" accept="image/*" class="unseen" />
-            </label>
-            <span class="copy-said" role="status"></span>
-        </div>
+        <button type="button" class="button quiet small scan" hidden=true data-press="scan">{t!("quorum-scan")}</button>
+        <dialog
+            class="quorum-dialog"
+            aria-label=t!("quorum-scan")
+            data-dialog="scan"
+            data-no-camera=t!("quorum-no-camera")
+            data-no-code=t!("quorum-no-picture")
+            data-failed=t!("quorum-script-failed")
+        >
+            <video playsinline="" muted="" data-camera=""></video>
+            <p role="status"></p>
+            <label class="button outlined">{t!("quorum-picture")}<input type="file" accept="image/*" class="unseen" /></label>
+            <button type="button" class="button quiet" data-press="cancel-scan">{t!("quorum-cancel")}</button>
+        </dialog>
     }
 }
 
-/// The scan button, and the camera preview dialog that `public/vault/page/camera.js` opens.
+/// The messages with which a page's scripts report that they cannot work.
 #[component]
-fn Camera() -> impl IntoView {
+pub fn ScriptFailures() -> impl IntoView {
     view! {
-        <button type="button" class="button quiet small" data-press="scan" data-no-camera=t!("quorum-no-camera")>
-            {t!("quorum-scan")}
-        </button>
-        <dialog class="camera-dialog" aria-label=t!("quorum-scan") data-dialog="camera">
-            <video playsinline="" muted="" data-camera=""></video>
-            <button type="button" class="button quiet" data-press="cancel-scan">{t!("quorum-cancel")}</button>
-        </dialog>
+        <NoteTemplate when="insecure" note=NoteView::refused(message!("quorum-insecure")) />
+        <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
     }
 }
 

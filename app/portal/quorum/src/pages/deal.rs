@@ -7,9 +7,10 @@ use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use super::components::{QR_SCRIPT, QrButtons, SiteInfo, script_path};
+use super::components::{SCAN_SCRIPT, ScanButton, ScriptFailures, SiteInfo};
 use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
-use super::shares::{self, ShareCards, SharesView};
+use super::holder::{Holder, VaultAccess};
+use super::shares::{Handout, SharesView};
 use crate::deal::{Deal, display_purpose};
 use crate::error::QuorumRefusal;
 use crate::paths;
@@ -21,7 +22,7 @@ pub fn routes() -> Router<Quorum> {
 }
 
 async fn load_page(_: QuorumCreator, State(quorum): State<Quorum>) -> UiResult {
-    Ok(reply(&quorum, DealForm::initial(), None, None))
+    reply(&quorum, DealForm::initial(), None, None).await
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -55,16 +56,16 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let network = client_network().await?;
 
     if form.check.is_some() {
-        return Ok(match form.key.text().parse::<SharedSecret>() {
-            Ok(secret) => reply(&quorum, form, None, Some(secret.code(site().now()))),
-            Err(error) => reply(&quorum, form, Some(FormError::new(&error.into(), site().now())), None),
-        });
+        return match form.key.text().parse::<SharedSecret>() {
+            Ok(secret) => reply(&quorum, form, None, Some(secret.code(site().now()))).await,
+            Err(error) => reply(&quorum, form, Some(FormError::new(&error.into(), site().now())), None).await,
+        };
     }
 
     let size = parse_number(&form.size);
     let threshold = parse_number(&form.threshold);
     let Some(names) = parse_names(&form.names).filter(|names| size < 2 || names.len() as u64 <= size) else {
-        return Ok(reply(&quorum, form, Some(FormError::invalid_names()), None));
+        return reply(&quorum, form, Some(FormError::invalid_names()), None).await;
     };
 
     let secret = form.key.text().to_owned().into();
@@ -73,18 +74,20 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let requester = current_participant().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {
         Ok(share_set) => {
-            SharesView::new(share_set, threshold, names, None).with_purpose(display_purpose(purpose)).reply()
+            let vault = Holder::for_page(paths::SPLIT).await?.vault;
+            SharesView::new(share_set, threshold, names, None).with_purpose(display_purpose(purpose)).reply(vault)
         }
-        Err(error) => reply(&quorum, form, Some(FormError::from_use_case(error)?), None),
+        Err(error) => reply(&quorum, form, Some(FormError::from_use_case(error)?), None).await?,
     })
 }
 
-fn reply(quorum: &Quorum, form: DealForm, error: Option<FormError>, preview: Option<Preview>) -> Reply {
+async fn reply(quorum: &Quorum, form: DealForm, error: Option<FormError>, preview: Option<Preview>) -> UiResult {
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
     let max_size = quorum.max_shares();
-    let scripts = shares::SCRIPTS.iter().copied().filter_map(script_path).collect::<Vec<_>>().join(" ");
-    let page = view! { <DealPage form error preview max_size scripts site=SiteInfo::current() /> };
-    Reply::page(t!("quorum-task-split"), &["countdown.js", QR_SCRIPT, "quorum/deal.js"], page).status(status)
+    let vault = Holder::for_page(paths::SPLIT).await?.vault;
+    let page = view! { <DealPage form error preview max_size vault site=SiteInfo::current() /> };
+    let scripts = ["countdown.js", "copy.js", "save.js", SCAN_SCRIPT, "quorum/deal.js"];
+    Ok(Reply::page(t!("quorum-task-split"), &scripts, page).status(status))
 }
 
 #[component]
@@ -93,8 +96,7 @@ pub fn DealPage(
     error: Option<FormError>,
     preview: Option<Preview>,
     max_size: u8,
-    /// Space-separated URLs of the scripts to load after the browser has split the secret.
-    scripts: String,
+    vault: Option<VaultAccess>,
     site: SiteInfo,
 ) -> impl IntoView {
     let invalid = error.as_ref().and_then(|error| error.field);
@@ -128,7 +130,7 @@ pub fn DealPage(
                             errors="secret scheme length counter type migration issuer account algorithm digits period"
                             mono=true
                         >
-                            <QrButtons />
+                            <ScanButton />
                         </TextArea>
                         <div data-checked="">{preview}</div>
                         <Submit label=t!("quorum-check") name=field!(DealForm.check) kind=Kind::Outlined />
@@ -169,7 +171,7 @@ pub fn DealPage(
                                 mono=true
                             />
                         </Disclosure>
-                        <p class="hint">{t!("quorum-replacing-later")}" "{t!("quorum-old-shares")}</p>
+                        <p class="hint">{t!("quorum-replacing-later")}</p>
                     </Card>
                     <div class="actions">
                         <Submit label=t!("quorum-deal") />
@@ -179,7 +181,7 @@ pub fn DealPage(
                     </div>
                 </PostForm>
             </section>
-            <ScriptTemplates site max_size scripts />
+            <ScriptTemplates site max_size vault />
         </SingleColumn>
     }
 }
@@ -226,9 +228,9 @@ fn CodePreview(code: Secret<String>, children: Children) -> impl IntoView {
     }
 }
 
-/// Renders the `<template>` elements for `deal.js`: code preview, share cards and error messages.
+/// Renders the `<template>` elements for `deal.js`: code preview, list of shares and error messages.
 #[component]
-fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoView {
+fn ScriptTemplates(site: SiteInfo, max_size: u8, vault: Option<VaultAccess>) -> impl IntoView {
     let refusals = [
         ("secret", SecretError::Malformed.into()),
         ("scheme", SecretError::Malformed.into()),
@@ -252,18 +254,12 @@ fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoVi
                 <p class="quiet" hidden=true data-expired="">{t!("quorum-checked-left", "elapsed")}</p>
             </CodePreview>
         </template>
-        <template
-            data-shares=""
-            data-heading=t!("quorum-shares-heading")
-            data-unnamed=t!("quorum-unnamed", index = "{index}")
-            data-scripts=scripts
-        >
-            <ShareCards view=SharesView::template() site />
+        <template data-shares="" data-unnamed=t!("quorum-unnamed", index = "{index}")>
+            <Handout view=SharesView::template() vault site />
         </template>
         {notes.map(|(when, note)| view! { <NoteTemplate when note /> }).collect_view()}
         <NoteTemplate when="purpose" note=FormError::invalid_purpose().note />
         <NoteTemplate when="names" note=FormError::invalid_names().note />
-        <NoteTemplate when="insecure" note=NoteView::refused(message!("quorum-insecure")) />
-        <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
+        <ScriptFailures />
     }
 }

@@ -10,14 +10,14 @@ use postern_web::ui::page_cookie::public_flash;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use super::components::{InviteLink, Missing, QR_SCRIPT, QrButtons, SiteInfo, custodian_name};
+use super::components::{InviteLink, Missing, SCAN_SCRIPT, ScanButton, ScriptFailures, SiteInfo, custodian_name};
 use super::form::{FormError, client_network, parse_lines, parse_number, path_id};
 use crate::drill::{Drill, DrillCustodian};
 use crate::error::{QuorumRefusal, UseCaseError};
 use crate::service::Quorum;
 use crate::share::ShareError;
 
-const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js", QR_SCRIPT];
+const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js", SCAN_SCRIPT];
 
 pub fn routes() -> Router<Quorum> {
     Router::new()
@@ -134,7 +134,7 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
                     errors="share other-group"
                     mono=true
                 >
-                    <QrButtons camera=true />
+                    <ScanButton />
                 </TextArea>
                 <PostForm once=true action={action::<AnswerDrill>(id)}>
                     <input type="hidden" name=field!(AnswerDrill.public_key) />
@@ -150,15 +150,14 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
                 <h2 id="answers-title">{t!("quorum-answers")}</h2>
                 <Facts>{rows}</Facts>
             </section>
-            <InviteLink link />
+            <InviteLink link kind=Kind::Outlined />
             <div class="actions">
                 <ButtonForm once=true action=path(id) label=t!("quorum-restart-drill") kind=Kind::Outlined />
                 <p class="footnote">{t!("quorum-restart-drill-text")}</p>
             </div>
             <NoteTemplate when="share" note=FormError::new(&ShareError::Damaged.into(), now).note />
             <NoteTemplate when="other-group" note=FormError::new(&QuorumRefusal::OtherGroup, now).note />
-            <NoteTemplate when="insecure" note=NoteView::refused(message!("quorum-insecure")) />
-            <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
+            <ScriptFailures />
         </CardPage>
     }
 }

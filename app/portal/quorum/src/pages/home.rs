@@ -1,46 +1,28 @@
-//! `/quorum`: the landing page, which offers to split a secret, to request a code or to approve a request.
+//! `/quorum`: shows what a quorum is, and leads to its tasks.
 
 use http::StatusCode;
 use postern_core::model::QuorumId;
 use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
-use url::Url;
 
-use super::form::{Field, FormError, client_network, current_participant};
+use super::components::{TaskLink, Wedge};
+use super::form::{FormError, client_network, current_participant};
 use super::own_requests::{self, OwnRequests};
 use super::session::redirect_to_new_session;
 use super::trial::Trial;
 use crate::paths;
 use crate::service::{Progress, Quorum};
 
+/// The people in the drawing, and whether each has approved.
+const EXAMPLE_PEOPLE: [(&str, bool); 5] =
+    [("Ada", true), ("Ben", true), ("Carmen", false), ("Dev", true), ("Elin", false)];
+
 pub fn routes() -> Router<Quorum> {
-    Router::new()
-        .route(Page::QUORUM.path(), get(load_page))
-        .merge(sessionless_form::<OpenRequest>())
-        .merge(sessionless_form::<TrySample>().below_page())
+    Router::new().route(Page::QUORUM.path(), get(load_page)).merge(sessionless_form::<TrySample>().below_page())
 }
 
 async fn load_page(_: QuorumCreator, State(quorum): State<Quorum>) -> UiResult {
     reply(&quorum, None).await
-}
-
-/// Redirects to the quorum session whose link the user has pasted. The form uses POST to keep the input out of URLs,
-/// because the user may paste a share by mistake.
-#[server(prefix = "", endpoint = "quorum", protocol = HtmlForm<Quorum>)]
-async fn open_request(link: Text) -> UiResult {
-    let QuorumCreator = extract().await?;
-    let quorum = OpenRequest::state();
-
-    match parse_link(link.text(), &site().origin()) {
-        Some(id) => Ok(Reply::redirect_to(&paths::session(id))),
-        None => reply(&quorum, Some(FormError::invalid_link())).await,
-    }
-}
-
-/// Extracts the session ID from a link of the form `{origin}/quorum/{id}`. Returns `None` for any other link.
-fn parse_link(link: &str, origin: &str) -> Option<QuorumId> {
-    let url = Url::parse(link.trim()).ok().filter(|url| url.origin().ascii_serialization() == origin)?;
-    url.path().strip_prefix(Page::QUORUM.path())?.strip_prefix('/')?.parse().ok()
 }
 
 #[server(prefix = "/quorum", endpoint = "sample", protocol = HtmlForm<Quorum>)]
@@ -66,49 +48,61 @@ async fn reply(quorum: &Quorum, error: Option<FormError>) -> UiResult {
 
 #[component]
 pub fn HomePage(requests: Vec<(QuorumId, Progress)>, error: Option<FormError>) -> impl IntoView {
-    let refused = error.as_ref().is_some_and(|error| error.field == Some(Field::Link));
-
     view! {
-        <SingleColumn class="wide">
-            <Heading title=t!("quorum-title") lede=t!("quorum-intro") />
+        <SingleColumn class="wide quorum">
+            <div class="quorum-head">
+                <Heading title=t!("quorum-heading") lede=t!("quorum-intro") />
+                <div>
+                    <ButtonLink label=t!("quorum-task-split") href=paths::SPLIT.path() />
+                    <ButtonForm once=true action=TrySample::PATH label=t!("quorum-sample") kind=Kind::Quiet />
+                </div>
+            </div>
             <Note note=error.map(|error| error.note) />
             <OwnRequests requests />
-            <div class="tasks">
-                <TaskCard icon=IconName::Users words=message!("quorum-task-split") needs=t!("quorum-needs-key")>
-                    <ButtonLink label=t!("quorum-task-split") href=paths::SPLIT.path() kind=Kind::Outlined />
-                    <ButtonForm once=true action=TrySample::PATH label=t!("quorum-sample") kind=Kind::Quiet />
-                </TaskCard>
-                <TaskCard icon=IconName::Token words=message!("quorum-task-ask") needs=t!("quorum-needs-share")>
-                    <ButtonLink label=t!("quorum-task-ask") href=Page::QUORUM_REQUEST.path() />
-                </TaskCard>
-                <TaskCard icon=IconName::Check words=message!("quorum-task-approve") needs=t!("quorum-needs-link")>
-                    <LinkForm refused />
-                </TaskCard>
-            </div>
-            <div class="tasks-foot quiet small">
-                <p><Icon name=IconName::Lock />{t!("quorum-no-list")}</p>
-                <p>{t!("quorum-redeal-instead")}" "<a href=paths::REDEAL.path()>{t!("quorum-redeal-heading")}</a></p>
-            </div>
+            <Drawing />
+            <section class="tasks" aria-labelledby="tasks-title">
+                <h2 id="tasks-title">{t!("quorum-tasks")}</h2>
+                <TaskLink icon=IconName::Token words=message!("quorum-task-ask") href=Page::QUORUM_REQUEST.path() />
+                <TaskLink icon=IconName::Check words=message!("quorum-task-approve") href=paths::APPROVE.path() />
+                <TaskLink icon=IconName::Users words=message!("quorum-task-replace") href=paths::REDEAL.path() />
+            </section>
         </SingleColumn>
     }
 }
 
+/// The idea in three steps: a secret is split among five people, three of them approve, and a code appears.
 #[component]
-fn LinkForm(refused: bool) -> impl IntoView {
+fn Drawing() -> impl IntoView {
+    let people = (1..).zip(EXAMPLE_PEOPLE).map(|(index, (name, has_approved)): (u8, _)| {
+        let approval = has_approved.then(|| view! { <span><Icon name=IconName::Check />{t!("quorum-idea-approved")}</span> });
+        view! { <p class=has_approved.then_some("approved")><Wedge index=index.to_string() size="5" /><b>{name}</b>{approval}</p> }
+    });
+
     view! {
-        <PostForm once=true action=OpenRequest::PATH class="field-row">
-            <input
-                class="input"
-                type="url"
-                name=field!(OpenRequest.link)
-                autocomplete="off"
-                required=true
-                placeholder=t!("quorum-request-link")
-                aria-label=t!("quorum-request-link")
-                aria-invalid=refused.then_some("true")
-                aria-describedby=refused.then_some(REFUSAL_ID)
-            />
-            <Submit label=t!("quorum-open") kind=Kind::Outlined />
-        </PostForm>
+        <ol class="card idea">
+            <li>
+                <div class="idea-secret" aria-hidden="true">
+                    <svg viewBox="0 0 114 114"><circle cx="57" cy="57" r="42" pathLength="50" /></svg>
+                    <Icon name=IconName::Key />
+                </div>
+                <p>{t!("quorum-idea-split")}</p>
+            </li>
+            <li>
+                <div class="idea-people" aria-hidden="true">
+                    <svg class="idea-split" viewBox="0 0 100 224" preserveAspectRatio="none">
+                        <path d="M0 112C50 112 45 20 100 20M0 112C50 112 45 66 100 66M0 112H100M0 112C50 112 45 158 100 158M0 112C50 112 45 204 100 204" />
+                    </svg>
+                    {people.collect_view()}
+                    <svg class="idea-join" viewBox="0 0 100 224" preserveAspectRatio="none">
+                        <path d="M0 20C55 20 40 112 100 112M0 66C55 66 40 112 100 112M0 158C55 158 40 112 100 112M95 105l5 7-5 7" />
+                    </svg>
+                </div>
+                <p>{t!("quorum-idea-approve")}</p>
+            </li>
+            <li>
+                <div class="idea-code" aria-hidden="true">"146\u{a0}551"</div>
+                <p>{t!("quorum-idea-code")}</p>
+            </li>
+        </ol>
     }
 }

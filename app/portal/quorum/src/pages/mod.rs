@@ -5,14 +5,27 @@
 //!
 //! With `features.quorum = accounts`, creating shares, a session or a drill requires an account. Approving a request or
 //! answering a drill never requires one.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | `home`, `own_requests`, `trial` | `/quorum`, with this browser's requests and the sample |
+//! | `deal`, `shares` | splitting a secret, and handing out its shares |
+//! | `request`, `link` | making a request, and opening its link |
+//! | `session`, `people`, `events` | the page of a request, its list of people, and its live updates |
+//! | `drill` | checking that everybody still has their share |
+//! | `holder` | taking a share from a field or from a vault |
+//! | `components`, `form` | what else the pages have in common |
 
 mod components;
 mod deal;
 mod drill;
 pub(super) mod events;
 mod form;
+mod holder;
 mod home;
+mod link;
 mod own_requests;
+mod people;
 mod request;
 #[cfg(debug_assertions)]
 pub mod samples;
@@ -30,6 +43,7 @@ use super::service::Quorum;
 pub(super) fn routes() -> Router<Quorum> {
     Router::new()
         .merge(home::routes())
+        .merge(link::routes())
         .merge(request::routes())
         .merge(deal::routes())
         .merge(drill::routes())

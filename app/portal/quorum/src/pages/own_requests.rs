@@ -7,7 +7,7 @@ use postern_core::model::QuorumId;
 use postern_web::ui::page_cookie::page_cookie;
 use postern_web::ui::prelude::*;
 
-use super::components::group_name;
+use super::components::{TaskLink, account_name};
 use crate::paths;
 use crate::service::{NEW_SHARES_RETENTION, Progress, Quorum};
 
@@ -38,16 +38,9 @@ pub async fn load(quorum: &Quorum) -> UiResult<Vec<(QuorumId, Progress)>> {
 #[component]
 pub fn OwnRequests(requests: Vec<(QuorumId, Progress)>) -> impl IntoView {
     let row = |(id, progress): (QuorumId, Progress)| {
-        let name = t!("quorum-own-request", group = group_name(&progress));
-        view! {
-            <div class="card item open-task">
-                <span class="item-icon"><Icon name=IconName::Clock /></span>
-                <p class="item-words">
-                    <strong><a href=paths::session(id)>{name}</a></strong>" "
-                    <span class="item-facts">{progress.reason}</span>
-                </p>
-            </div>
-        }
+        let name = t!("quorum-own-request", purpose = account_name(&progress.purpose, &progress.prefix));
+        let words = Message::new(name, progress.reason);
+        view! { <TaskLink icon=IconName::Clock words href=paths::session(id) /> }
     };
     requests.into_iter().map(row).collect_view()
 }

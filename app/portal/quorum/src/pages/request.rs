@@ -1,19 +1,20 @@
 //! Forms that start a quorum session: `/quorum/ask` requests TOTP codes, and `/quorum/redeal` requests new shares.
 
 use http::StatusCode;
-use postern_core::model::EmailAddress;
 use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use super::components::{HomeLink, QR_SCRIPT, QrButtons, RequestedBy};
+use super::components::{CardWithRemarks, SCAN_SCRIPT};
 use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
+use super::holder::{Holder, SEND_SCRIPT, SendLabels, ShareControls, ShareSwitches, VaultAccess, share_to_redisplay};
+use super::people::shown_address;
 use super::session::redirect_to_new_session;
 use crate::participant::Participant;
 use crate::paths;
 use crate::service::{Quorum, QuorumSessionRequest, RedealRequest};
 
-const SCRIPTS: &[&str] = &["countdown.js", QR_SCRIPT];
+const SCRIPTS: &[&str] = &["countdown.js", SCAN_SCRIPT, SEND_SCRIPT];
 
 pub fn routes() -> Router<Quorum> {
     Router::new()
@@ -24,16 +25,18 @@ pub fn routes() -> Router<Quorum> {
 }
 
 async fn load_code_request(_: QuorumCreator) -> UiResult {
-    Ok(code_request_reply(RequestForm::initial("3600"), current_participant().await?, None))
+    code_request_reply(RequestForm::initial("3600"), None).await
 }
 
 async fn load_redeal(_: QuorumCreator) -> UiResult {
-    Ok(redeal_reply(RequestForm::initial("86400"), current_participant().await?, None))
+    redeal_reply(RequestForm::initial("86400"), None).await
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct RequestForm {
     pub share: SecretText,
+    /// Set if the page's script has taken the share from a vault.
+    pub from_vault: Option<String>,
     /// The reason for the request, shown to the other custodians.
     pub why: Text,
     /// The duration of the session, in seconds.
@@ -70,7 +73,7 @@ async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
     let requester = current_participant().await?;
     Ok(match quorum.begin_session(network, form.session(requester.as_ref())).await {
         Ok(session) => redirect_to_new_session(&session),
-        Err(error) => code_request_reply(form, requester, Some(FormError::from_use_case(error)?)),
+        Err(error) => code_request_reply(form, Some(FormError::from_use_case(error)?)).await?,
     })
 }
 
@@ -84,58 +87,55 @@ async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
     let threshold = parse_number(&form.threshold);
     let recipients = parse_lines(&form.ages);
     let Some(names) = parse_names(&form.names) else {
-        return Ok(redeal_reply(form, requester, Some(FormError::invalid_names())));
+        return redeal_reply(form, Some(FormError::invalid_names())).await;
     };
     let request = RedealRequest { session: form.session(requester.as_ref()), threshold, names, recipients };
     Ok(match quorum.begin_redeal(network, request).await {
         Ok(session) => redirect_to_new_session(&session),
-        Err(error) => redeal_reply(form, requester, Some(FormError::from_use_case(error)?)),
+        Err(error) => redeal_reply(form, Some(FormError::from_use_case(error)?)).await?,
     })
 }
 
-fn code_request_reply(form: RequestForm, requester: Option<Participant>, error: Option<FormError>) -> Reply {
-    let address = requester.and_then(|requester| requester.address);
+async fn code_request_reply(form: RequestForm, error: Option<FormError>) -> UiResult {
+    let holder = Holder::for_page(Page::QUORUM_REQUEST).await?;
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
-    let page = view! { <CodeRequestPage form address error /> };
-    Reply::page(t!("quorum-task-ask"), SCRIPTS, page).status(status)
+    Ok(Reply::page(t!("quorum-task-ask"), SCRIPTS, view! { <CodeRequestPage form holder error /> }).status(status))
 }
 
-fn redeal_reply(form: RequestForm, requester: Option<Participant>, error: Option<FormError>) -> Reply {
-    let address = requester.and_then(|requester| requester.address);
+async fn redeal_reply(form: RequestForm, error: Option<FormError>) -> UiResult {
+    let holder = Holder::for_page(paths::REDEAL).await?;
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
-    Reply::page(t!("quorum-redeal-title"), SCRIPTS, view! { <RedealPage form address error /> }).status(status)
+    Ok(Reply::page(t!("quorum-task-replace"), SCRIPTS, view! { <RedealPage form holder error /> }).status(status))
 }
 
 #[component]
-pub fn CodeRequestPage(form: RequestForm, address: Option<EmailAddress>, error: Option<FormError>) -> impl IntoView {
+pub fn CodeRequestPage(form: RequestForm, holder: Holder, error: Option<FormError>) -> impl IntoView {
     let invalid = error.as_ref().and_then(|error| error.field);
+    let vault = holder.vault;
     view! {
-        <CardPage class="quorum-card">
-            <Heading title=t!("quorum-task-ask") />
+        <CardWithRemarks remarks=remarks(&holder)>
+            <Heading title=t!("quorum-task-ask") lede=t!("quorum-ask-intro") />
             <Note note=error.map(|error| error.note) />
-            <RequestedBy label=t!("quorum-shown-as") address />
+            <WhoIsAsking holder />
             <PostForm once=true action=RequestCodes::PATH class="stack">
-                <ShareField share=form.share invalid />
-                <SessionFields reason=form.why duration=form.lifetime invalid />
-                <Submit label=t!("quorum-ask") />
+                <SessionFields form invalid vault />
             </PostForm>
-            <HomeLink />
-        </CardPage>
+        </CardWithRemarks>
     }
 }
 
 #[component]
-pub fn RedealPage(form: RequestForm, address: Option<EmailAddress>, error: Option<FormError>) -> impl IntoView {
+pub fn RedealPage(form: RequestForm, holder: Holder, error: Option<FormError>) -> impl IntoView {
     let invalid = error.as_ref().and_then(|error| error.field);
+    let vault = holder.vault;
     view! {
-        <CardPage class="quorum-card">
-            <Heading title=t!("quorum-redeal-heading") lede=t!("quorum-redeal-intro") />
+        <CardWithRemarks remarks=remarks(&holder)>
+            <Heading title=t!("quorum-task-replace") lede=t!("quorum-redeal-intro") />
             <Note note=error.map(|error| error.note) />
+            <p class="panel">{t!("quorum-old-shares")}</p>
             <NewKeySteps open=invalid == Some(Field::Recipients) />
-            <p class="unverified">{t!("quorum-old-shares")}</p>
-            <RequestedBy label=t!("quorum-shown-as") address />
+            <WhoIsAsking holder />
             <PostForm once=true action=RequestRedeal::PATH class="stack">
-                <ShareField share=form.share invalid />
                 <TextArea
                     label=t!("quorum-new-names")
                     name=field!(RequestForm.names)
@@ -164,12 +164,33 @@ pub fn RedealPage(form: RequestForm, address: Option<EmailAddress>, error: Optio
                     hint=t!("quorum-threshold-hint")
                     refused=invalid == Some(Field::Numbers)
                 />
-                <SessionFields reason=form.why duration=form.lifetime invalid />
-                <Submit label=t!("quorum-redeal-ask") />
+                <SessionFields form invalid vault />
             </PostForm>
-            <HomeLink />
-        </CardPage>
+        </CardWithRemarks>
     }
+}
+
+fn remarks(holder: &Holder) -> AnyView {
+    view! {
+        {holder.vault.map(|_| view! { <ShareSwitches /> })}
+        <p><a href=Page::QUORUM.path()>{t!("quorum-to-quorum")}</a></p>
+    }
+    .into_any()
+}
+
+/// Says how the others will see the person who makes the request.
+#[component]
+fn WhoIsAsking(holder: Holder) -> impl IntoView {
+    if let Some(address) = holder.address {
+        let address = view! { <strong>{shown_address(&address)}</strong> };
+        return view! { <p class="panel"><span>{embed(&t!("quorum-shown-as", address = SLOT), address)}</span></p> }
+            .into_any();
+    }
+    let sign_in = holder.sign_in_url.map(|href| {
+        let link = view! { <a href=href>{t!("quorum-sign-in-to-ask", "link")}</a> };
+        (" ", embed(&t!("quorum-sign-in-to-ask", link = SLOT), link))
+    });
+    view! { <p class="unverified"><strong>{t!("quorum-anonymous-request")}</strong>{sign_in}</p> }.into_any()
 }
 
 /// Shows how to start over with a new TOTP secret. This is the only way to replace the shares if the custodians have no
@@ -191,24 +212,17 @@ fn NewKeySteps(open: bool) -> impl IntoView {
     }
 }
 
+/// The fields of every request, and the button that sends it.
 #[component]
-fn ShareField(share: SecretText, invalid: Option<Field>) -> impl IntoView {
-    view! {
-        <TextArea
-            label=t!("quorum-your-share")
-            name=field!(RequestForm.share)
-            value=share.text()
-            rows=4
-            refused=invalid == Some(Field::Share)
-            mono=true
-        >
-            <QrButtons camera=true />
-        </TextArea>
-    }
-}
-
-#[component]
-fn SessionFields(reason: Text, duration: Text, invalid: Option<Field>) -> impl IntoView {
+fn SessionFields(form: RequestForm, invalid: Option<Field>, vault: Option<VaultAccess>) -> impl IntoView {
+    let RequestForm { share, from_vault, why: reason, lifetime: duration, .. } = form;
+    let refused = invalid == Some(Field::Share) && from_vault.is_none();
+    let share = share_to_redisplay(share, from_vault.as_deref());
+    let labels = SendLabels {
+        from_field: t!("quorum-ask"),
+        with_passkey: t!("quorum-ask", "with-passkey"),
+        with_secret: t!("quorum-ask", "with-secret"),
+    };
     let durations = [
         ("600", t!("quorum-duration-10-minutes")),
         ("3600", t!("quorum-duration-1-hour")),
@@ -239,5 +253,6 @@ fn SessionFields(reason: Text, duration: Text, invalid: Option<Field>) -> impl I
             <legend>{t!("quorum-duration")}</legend>
             <div class="choices">{choices.collect_view()}</div>
         </fieldset>
+        <ShareControls labels share refused vault />
     }
 }

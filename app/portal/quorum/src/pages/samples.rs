@@ -8,7 +8,9 @@ use super::components::{Missing, MissingPage, SiteInfo};
 use super::deal::{DealForm, DealPage};
 use super::drill::{DrillPage, DrillRefusedPage};
 use super::form::FormError;
+use super::holder::{Holder, VaultAccess};
 use super::home::HomePage;
+use super::link::LinkPage;
 use super::request::{CodeRequestPage, RedealPage, RequestForm};
 use super::session::{SessionPage, Viewer};
 use super::shares::{SharesPage, SharesView};
@@ -17,6 +19,7 @@ use crate::drill::{Drill, DrillCustodian};
 use crate::error::QuorumRefusal;
 use crate::paths;
 use crate::records::{NewCustodian, Redeal};
+use crate::response::{Responder, Response, ResponseKind};
 use crate::service::{Code, Progress};
 use crate::share::ShareError;
 use crate::shared_secret::SecretError;
@@ -27,6 +30,7 @@ const ENCRYPTED_SHARE: &str = "-----BEGIN AGE ENCRYPTED FILE-----\nYWdlLWVuY3J5c
 const ID: &str = "p9Qmdm3yT0mXcJ9mUuVZ1g";
 const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const PUBLIC_KEY: &str = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
+const VAULT: Option<VaultAccess> = Some(VaultAccess { has_passkey: false });
 const RATE_LIMITED: QuorumRefusal = QuorumRefusal::TooManyRequests { until: Timestamp::from_secs(1_790_000_500) };
 
 /// Adds each state of the quorum pages to `samples`, with fixture data for snapshot tests.
@@ -44,15 +48,28 @@ fn address() -> Option<EmailAddress> {
     "ada@example.org".parse().ok()
 }
 
+fn visitor() -> Holder {
+    Holder { address: None, sign_in_url: Some(Page::SIGN_IN.to_string()), vault: VAULT }
+}
+
+fn signed_in() -> Holder {
+    Holder {
+        address: "dev@example.org".parse().ok(),
+        sign_in_url: None,
+        vault: Some(VaultAccess { has_passkey: true }),
+    }
+}
+
 fn error(refusal: impl Into<QuorumRefusal>) -> FormError {
     FormError::new(&refusal.into(), at())
 }
 
 fn home(samples: &mut Samples) {
-    for (name, error) in [("quorum-home", None), ("quorum-home-bad-link", Some(FormError::invalid_link()))] {
-        samples.add(name, Page::QUORUM, || view! { <HomePage requests=Vec::new() error /> });
+    samples.add("quorum-home", Page::QUORUM, || view! { <HomePage requests=Vec::new() error=None /> });
+    for (name, error) in [("quorum-link", None), ("quorum-link-bad", Some(FormError::invalid_link()))] {
+        samples.add(name, paths::APPROVE, || view! { <LinkPage error /> });
     }
-    let requests = Vec::from_iter(ID.parse().ok().map(|id| (id, progress(1, 0, Vec::new()))));
+    let requests = Vec::from_iter(ID.parse().ok().map(|id| (id, progress(&[]))));
     samples.add("quorum-home-own-request", Page::QUORUM, || view! { <HomePage requests error=None /> });
 }
 
@@ -73,8 +90,7 @@ fn deals(samples: &mut Samples) {
         ),
         ("deal-too-many", form(KEY), Some(error(RATE_LIMITED)), None),
     ] {
-        let page =
-            || view! { <DealPage form error preview max_size=32 scripts="/assets/copy.js".into() site=site() /> };
+        let page = || view! { <DealPage form error preview max_size=32 vault=VAULT site=site() /> };
         samples.add(format!("quorum-{name}"), paths::SPLIT, page);
     }
 
@@ -85,7 +101,7 @@ fn deals(samples: &mut Samples) {
         let share_set = ShareSet { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
         let view = SharesView::new(share_set, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
         let view = if expires_at.is_none() { view.with_purpose("Domain registrar".into()) } else { view };
-        samples.add(name, paths::SPLIT, || view! { <SharesPage view site=site() /> });
+        samples.add(name, paths::SPLIT, || view! { <SharesPage view vault=VAULT site=site() /> });
     }
 }
 
@@ -96,7 +112,7 @@ fn requests(samples: &mut Samples) {
         ("quorum-ask-bad-reason", PLAIN_SHARE, Some(error(QuorumRefusal::InvalidReason))),
     ] {
         let form = RequestForm { share: share.into(), ..RequestForm::initial("3600") };
-        samples.add(name, Page::QUORUM_REQUEST, || view! { <CodeRequestPage form address=address() error /> });
+        samples.add(name, Page::QUORUM_REQUEST, || view! { <CodeRequestPage form holder=signed_in() error /> });
     }
     for (name, error) in [
         ("quorum-redeal", None),
@@ -105,7 +121,7 @@ fn requests(samples: &mut Samples) {
     ] {
         let [names, ages, threshold] = ["Dora", AGE_RECIPIENT, "2"].map(Text::from);
         let form = RequestForm { names, ages, threshold, ..RequestForm::initial("86400") };
-        samples.add(name, paths::REDEAL, || view! { <RedealPage form address=None error /> });
+        samples.add(name, paths::REDEAL, || view! { <RedealPage form holder=visitor() error /> });
     }
 }
 
@@ -140,20 +156,29 @@ fn drills(samples: &mut Samples) {
     samples.add("quorum-no-new-drill", "", || view! { <DrillRefusedPage note=error(RATE_LIMITED).note /> });
 }
 
-fn progress(provided: usize, waiting: usize, dropped: Vec<QuorumRefusal>) -> Progress {
+/// Returns an anonymous request to which people have responded in these ways.
+fn progress(kinds: &[ResponseKind]) -> Progress {
+    let names = [None, Some("ben"), Some("carmen"), None, Some("elin")].into_iter().cycle();
+    let responses = std::iter::once(&ResponseKind::Requested).chain(kinds).zip(names).map(|(kind, name)| {
+        let address = name.and_then(|name| format!("{name}@example.org").parse().ok());
+        Response { responder: Responder { address, at: Some(Timestamp::from_secs(1_789_999_520)) }, kind: kind.clone() }
+    });
+    let count = |kind| kinds.iter().filter(|it| **it == kind).count();
+
     Progress {
         prefix: "K7QV3MZP".to_owned(),
         purpose: "Domain registrar".to_owned(),
         requested_by: None,
-        started_at: Some(Timestamp::from_secs(1_789_999_520)),
-        reason: if waiting == 2 { String::new() } else { "The domain has to be renewed today".to_owned() },
-        provided,
-        waiting,
+        group_hash: PUBLIC_KEY.to_owned(),
+        reason: "The domain has to be renewed today".to_owned(),
+        provided: 1 + count(ResponseKind::Approved),
+        is_reconstructed: kinds.contains(&ResponseKind::NotNeeded),
+        waiting: count(ResponseKind::AwaitingDecryption),
         threshold: 3,
         size: 5,
         public_key: AGE_RECIPIENT.to_owned(),
         expires_at: Timestamp::from_secs(1_790_002_000),
-        dropped,
+        responses: responses.collect(),
         redeal: None,
         can_end: true,
     }
@@ -161,41 +186,48 @@ fn progress(provided: usize, waiting: usize, dropped: Vec<QuorumRefusal>) -> Pro
 
 fn sessions(samples: &mut Samples) {
     use QuorumRefusal::{DuplicateShare, ForgedShare, NotEncrypted, OtherGroup};
+    use ResponseKind::{Approved, AwaitingDecryption, Declined, NotNeeded, OthersDeclined, Rejected};
     let custodian = |share: &str| Viewer::Custodian(share.into());
     let note = |refusal: QuorumRefusal| Some(error(refusal).note);
     let joined = || Some(NoteView::done(message!("quorum-joined")));
     let code = Code { digits: "59040513".to_owned().into(), expires_in: 17, period: 60 };
-    let dropped = || vec![NotEncrypted, DuplicateShare(2), OtherGroup, ForgedShare(4)];
-    let redeal = |provided| {
+    let rejected = [NotEncrypted, DuplicateShare(2), OtherGroup, ForgedShare(4)].map(Rejected);
+    let redeal = |kinds: &[ResponseKind]| {
         let custodian = |name: &str| NewCustodian { name: name.to_owned(), recipient: AGE_RECIPIENT.to_owned() };
         let custodians = vec![custodian("Dora"), custodian("")];
-        Progress {
-            redeal: Some(Redeal { threshold: 2, custodians, new_shares: None }),
-            ..progress(provided, 0, vec![])
-        }
+        Progress { redeal: Some(Redeal { threshold: 2, custodians, new_shares: None }), ..progress(kinds) }
     };
+    let unexplained = Progress { purpose: String::new(), reason: String::new(), ..progress(&[AwaitingDecryption]) };
 
     for (name, progress, note, viewer) in [
-        ("redeal-agree", redeal(1), None, custodian("")),
-        ("redeal-asked", redeal(1), None, Viewer::RequesterWaiting),
-        ("redeal-ready", redeal(3), None, Viewer::RequesterReadyToRedeal),
-        ("agree", progress(1, 0, vec![]), None, custodian("")),
-        ("agree-verified", Progress { requested_by: address(), ..progress(2, 0, vec![]) }, None, custodian("")),
-        ("trial-asked", progress(1, 0, vec![]), None, Viewer::RequesterWaiting),
-        ("trial-agree", progress(1, 0, vec![]), None, custodian("")),
-        ("agree-joined", progress(2, 1, vec![]), joined(), custodian("")),
-        ("agree-waits", progress(1, 2, vec![]), Some(NoteView::done(message!("quorum-waits"))), custodian("")),
-        ("agree-bad", progress(1, 0, vec![]), note(ShareError::Damaged.into()), custodian(PLAIN_SHARE)),
-        ("agree-twice", progress(2, 0, vec![]), note(DuplicateShare(2)), custodian(PLAIN_SHARE)),
-        ("agree-complete", progress(3, 0, vec![]), joined(), custodian("")),
-        ("asked", progress(1, 0, vec![]), None, Viewer::RequesterWaiting),
-        ("asked-dropped", progress(2, 0, dropped()), None, Viewer::RequesterWaiting),
-        ("asked-forged", progress(3, 0, vec![]), note(QuorumRefusal::Forged), Viewer::RequesterWaiting),
-        ("asked-code", progress(3, 0, dropped()), None, Viewer::RequesterWithCode(code)),
+        ("redeal-agree", redeal(&[]), None, custodian("")),
+        ("redeal-asked", redeal(&[]), None, Viewer::RequesterWaiting),
+        ("redeal-ready", redeal(&[Approved, Approved]), None, Viewer::RequesterReadyToRedeal),
+        ("agree", progress(&[]), None, custodian("")),
+        ("agree-verified", Progress { requested_by: address(), ..progress(&[Approved]) }, None, custodian("")),
+        ("trial-asked", progress(&[]), None, Viewer::RequesterWaiting),
+        ("trial-agree", progress(&[]), None, custodian("")),
+        ("agree-joined", progress(&[Approved]), joined(), custodian("")),
+        ("agree-declined", progress(&[Declined]), Some(NoteView::info(message!("quorum-declined"))), custodian("")),
+        ("agree-waits", unexplained, Some(NoteView::done(message!("quorum-waits"))), custodian("")),
+        ("agree-bad", progress(&[]), note(ShareError::Damaged.into()), custodian(PLAIN_SHARE)),
+        ("agree-twice", progress(&[Approved]), note(DuplicateShare(2)), custodian(PLAIN_SHARE)),
+        ("agree-complete", progress(&[Approved, Approved]), joined(), custodian("")),
+        ("agree-unchecked", progress(&[Approved, Approved]), None, custodian("")),
+        ("asked", progress(&[]), None, Viewer::RequesterWaiting),
+        ("asked-rejected", progress(&rejected), None, Viewer::RequesterWaiting),
+        ("asked-forged", progress(&[Approved, Approved]), note(QuorumRefusal::Forged), Viewer::RequesterWaiting),
+        (
+            "asked-code",
+            progress(&[Approved, Approved, NotNeeded, OthersDeclined]),
+            None,
+            Viewer::RequesterWithCode(code),
+        ),
     ] {
         let id = ID.parse().expect("valid id");
         let is_trial = name.starts_with("trial");
-        let page = || view! { <SessionPage id progress viewer note is_trial site=site() /> };
+        let holder = if name == "agree-verified" { signed_in() } else { visitor() };
+        let page = || view! { <SessionPage id progress viewer holder note is_trial site=site() /> };
         samples.add(format!("quorum-{name}"), "/quorum/request", page);
     }
 

@@ -1,18 +1,21 @@
-//! `/quorum/{id}`: custodians approve a request, and the requester gets the code or creates the new shares.
+//! `/quorum/{id}`: custodians approve or decline a request, and the requester gets the code or creates the new shares.
 
 use std::time::Duration;
 
 use axum::extract::Path;
 use postern_core::engine::none_if_refused;
 use postern_core::model::{QuorumId, Secret};
-use postern_identity::i18n::{CountdownMessage, time};
 use postern_web::ui::page_cookie::{page_cookie, public_flash};
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use super::components::{InviteLink, Missing, QR_SCRIPT, QrButtons, RequestedBy, SiteInfo, custodian_name, group_name};
-use super::form::{FormError, client_network, path_id};
+use super::components::{
+    CardWithRemarks, CopyText, InviteLink, Missing, SCAN_SCRIPT, SiteInfo, account_name, custodian_name, emphasised,
+};
+use super::form::{FormError, client_network, path_id, signed_in_participant};
+use super::holder::{Holder, SEND_SCRIPT, SendLabels, ShareControls, ShareSwitches, VaultAccess, share_to_redisplay};
 use super::own_requests;
+use super::people::{People, Reader, shown_address};
 use super::shares::SharesView;
 use super::trial::{Trial, trial_guide};
 use crate::error::{QuorumRefusal, UseCaseError};
@@ -29,6 +32,7 @@ pub fn routes() -> Router<Quorum> {
     Router::new()
         .route("/quorum/{id}", get(load_page))
         .merge(sessionless_form::<SubmitShare>().below_page())
+        .merge(sessionless_form::<Decline>().below_page())
         .merge(sessionless_form::<ReplaceShares>().below_page())
         .merge(sessionless_form::<EndSession>().below_page())
 }
@@ -37,6 +41,7 @@ pub fn routes() -> Router<Quorum> {
 enum SessionOutcome {
     ShareCounted,
     ShareWaiting,
+    Declined,
     Ended,
 }
 
@@ -47,6 +52,11 @@ pub enum Viewer {
     RequesterWaiting,
     RequesterWithCode(Code),
     RequesterReadyToRedeal,
+}
+
+/// Loads the browser session, if any, which renews it and gives the page its account's language and sign-out link.
+async fn show_who_is_signed_in() -> UiResult<()> {
+    extract::<Option<SignedIn>>().await.map(drop)
 }
 
 fn private_key() -> Option<Secret<String>> {
@@ -65,7 +75,7 @@ async fn load_page(State(quorum): State<Quorum>, Path(id): Path<String>) -> UiRe
     let (viewer, error) = identify_viewer(&quorum, id).await?;
     // The page with the code reloads itself, which must not keep an idle person signed in.
     if !matches!(viewer, Viewer::RequesterWithCode(_)) {
-        let _: Option<SignedIn> = extract().await?;
+        show_who_is_signed_in().await?;
     }
 
     let outcome = public_flash();
@@ -73,6 +83,7 @@ async fn load_page(State(quorum): State<Quorum>, Path(id): Path<String>) -> UiRe
     let note = error.or(match outcome.filter(|_| is_custodian) {
         Some(SessionOutcome::ShareCounted) => Some(NoteView::done(message!("quorum-joined"))),
         Some(SessionOutcome::ShareWaiting) => Some(NoteView::done(message!("quorum-waits"))),
+        Some(SessionOutcome::Declined) => Some(NoteView::info(message!("quorum-declined"))),
         Some(SessionOutcome::Ended) | None => None,
     });
 
@@ -85,9 +96,9 @@ async fn load_page(State(quorum): State<Quorum>, Path(id): Path<String>) -> UiRe
             ..
         }) => {
             let names = custodians.into_iter().map(|custodian| custodian.name).collect();
-            SharesView::new(share_set, threshold.into(), names, Some(expires_at)).with_purpose(purpose).reply()
+            SharesView::new(share_set, threshold.into(), names, Some(expires_at)).with_purpose(purpose).reply(None)
         }
-        Ok(progress) => reply(id, progress, viewer, note),
+        Ok(progress) => reply(id, progress, viewer, note).await?,
         Err(error) => match error.into_refusal()? {
             QuorumRefusal::SessionEnded if outcome == Some(SessionOutcome::Ended) => Missing::Ended.reply(),
             refusal => Missing::session(&refusal).reply(),
@@ -124,20 +135,37 @@ async fn identify_viewer(quorum: &Quorum, id: QuorumId) -> UiResult<(Viewer, Opt
 }
 
 #[server(prefix = "/quorum", endpoint = "{id}/shares", protocol = HtmlForm<Quorum>)]
-async fn submit_share(share: SecretText) -> UiResult {
+async fn submit_share(share: SecretText, from_vault: Option<String>) -> UiResult {
     let quorum = SubmitShare::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
     let text = share.text();
     let submitted = if is_armored(text) { SubmittedShare::Encrypted(text) } else { SubmittedShare::Plain(text) };
-    let error = match quorum.submit_share_after_viewing(&id, network, submitted).await {
+    let approver = signed_in_participant().await?;
+    let error = match quorum.submit_share_after_viewing(&id, network, approver.as_ref(), submitted).await {
         Ok(ShareStatus::Counted) => return Ok(Reply::public_flash(SessionOutcome::ShareCounted, &path(id))),
         Ok(ShareStatus::Waiting) => return Ok(Reply::public_flash(SessionOutcome::ShareWaiting, &path(id))),
         Err(error) => FormError::from_use_case(error)?,
     };
-    let _: Option<SignedIn> = extract().await?;
+    refused(&quorum, id, share_to_redisplay(share, from_vault.as_deref()), error).await
+}
+
+#[server(prefix = "/quorum", endpoint = "{id}/decline", protocol = HtmlForm<Quorum>)]
+async fn decline() -> UiResult {
+    let quorum = Decline::state();
+    let network = client_network().await?;
+    let Some(id) = path_id().await? else { return Ok(Missing::UnknownSession.reply()) };
+    match quorum.decline(&id, network, signed_in_participant().await?.as_ref()).await {
+        Ok(()) => Ok(Reply::public_flash(SessionOutcome::Declined, &path(id))),
+        Err(error) => refused(&quorum, id, SecretText::default(), FormError::from_use_case(error)?).await,
+    }
+}
+
+/// Shows a custodian why their form was refused. `share` goes back into the field.
+async fn refused(quorum: &Quorum, id: QuorumId, share: SecretText, error: FormError) -> UiResult {
+    show_who_is_signed_in().await?;
     Ok(match quorum.progress(&id).await {
-        Ok(progress) => reply(id, progress, Viewer::Custodian(share), Some(error.note)).status(error.status),
+        Ok(progress) => reply(id, progress, Viewer::Custodian(share), Some(error.note)).await?.status(error.status),
         Err(error) => Missing::session(&error.into_refusal()?).reply(),
     })
 }
@@ -165,13 +193,17 @@ async fn end_session() -> UiResult {
     Ok(Reply::public_flash(SessionOutcome::Ended, &path).page_cookie(PRIVATE_KEY_COOKIE, "", &path, Duration::ZERO))
 }
 
-fn reply(id: QuorumId, progress: Progress, viewer: Viewer, note: Option<NoteView>) -> Reply {
+async fn reply(id: QuorumId, progress: Progress, viewer: Viewer, note: Option<NoteView>) -> UiResult {
     let trial = Trial::load(&progress);
     let is_trial = trial.is_some();
     let viewer = trial.and_then(|trial| trial.played_share(&progress)).map_or(viewer, Viewer::Custodian);
+    // The sample's shares are in no vault, and its visitor need not sign in.
+    let is_real_custodian = matches!(viewer, Viewer::Custodian(_)) && !is_trial;
+    let holder = if is_real_custodian { Holder::for_request(id).await? } else { Holder::default() };
 
-    let page = view! { <SessionPage id progress viewer note is_trial site=SiteInfo::current() /> };
-    Reply::page(t!("quorum-session-title"), &["countdown.js", "copy.js", "quorum.js", QR_SCRIPT], page)
+    let scripts = ["countdown.js", "copy.js", "quorum.js", SCAN_SCRIPT, SEND_SCRIPT];
+    let page = view! { <SessionPage id progress viewer holder note is_trial site=SiteInfo::current() /> };
+    Ok(Reply::page(t!("quorum-session-title"), &scripts, page))
 }
 
 #[component]
@@ -179,163 +211,195 @@ pub fn SessionPage(
     id: QuorumId,
     progress: Progress,
     viewer: Viewer,
+    holder: Holder,
     note: Option<NoteView>,
     is_trial: bool,
     site: SiteInfo,
 ) -> impl IntoView {
     let is_requester = !matches!(viewer, Viewer::Custodian(_));
-    let title = heading(&viewer, &progress);
-    let lede = t!("quorum-share-for", purpose = group_name(&progress));
     let guide = is_trial.then(|| trial_guide(id, &progress, is_requester));
-    let events = format!("{}/events", path(id));
-    let shown = progress.to_json();
-    let summary =
-        if is_requester { requester_summary(&progress, site.now) } else { custodian_summary(&progress, site.now) };
-    let dropped = (is_requester && !progress.dropped.is_empty()).then(|| dropped_shares(&progress.dropped, site.now));
-    let end = (is_requester && progress.can_end).then(|| {
-        view! { <ButtonForm once=true action={action::<EndSession>(id)} label=t!("quorum-end") kind=Kind::Danger /> }
+    let reader = if is_requester { Reader::Requester } else { Reader::Other(holder.address.clone()) };
+    let people =
+        view! { <People progress=progress.clone() reader events=format!("{}/events", path(id)) now=site.now /> };
+    let parts = Parts { id, note, guide, people: people.into_any() };
+
+    match viewer {
+        Viewer::Custodian(share) => custodian_page(parts, progress, holder, share),
+        _ => requester_page(parts, progress, viewer, &site.origin),
+    }
+}
+
+/// What the requester's page and a custodian's page have in common.
+struct Parts {
+    id: QuorumId,
+    note: Option<NoteView>,
+    /// What to do next in the sample.
+    guide: Option<AnyView>,
+    people: AnyView,
+}
+
+fn requester_page(
+    Parts { id, note, guide, people }: Parts,
+    progress: Progress,
+    viewer: Viewer,
+    origin: &str,
+) -> AnyView {
+    let purpose = emphasised(account_name(&progress.purpose, &progress.prefix));
+    let missing = usize::from(progress.threshold).saturating_sub(progress.provided);
+    let has_code = matches!(viewer, Viewer::RequesterWithCode(_));
+    // In the sample, the guide has the main button.
+    let kind = if guide.is_some() { Kind::Outlined } else { Kind::Filled };
+
+    let (title, lede, task) = match viewer {
+        Viewer::RequesterWithCode(code) => {
+            let task = view! { <CurrentCode code kind /> }.into_any();
+            (t!("quorum-approved"), t!("quorum-code-intro", purpose = SLOT), task)
+        }
+        Viewer::RequesterReadyToRedeal => {
+            let task = view! { <RedealForm id /> }.into_any();
+            (t!("quorum-approved"), t!("quorum-redeal-ready", purpose = SLOT), task)
+        }
+        Viewer::RequesterWaiting | Viewer::Custodian(_) => {
+            // With enough approvals, a request can still be stuck, for example on a forged share or a rate limit.
+            let title = if missing == 0 { t!("quorum-stuck") } else { t!("quorum-waiting", count = missing) };
+            let lede = match progress.redeal {
+                Some(_) => t!("quorum-redeal-waiting-intro", purpose = SLOT),
+                None => t!("quorum-waiting-intro", purpose = SLOT),
+            };
+            (title, lede, view! { <InviteLink link=format!("{origin}{}", path(id)) kind /> }.into_any())
+        }
+    };
+    let end = progress.can_end.then(|| {
+        view! {
+            <PostForm once=true action={action::<EndSession>(id)}>
+                {has_code.then(|| (t!("quorum-finished"), " "))}
+                <button type="submit" class="button quiet small">{t!("quorum-end")}</button>
+            </PostForm>
+        }
     });
 
-    let has_code = matches!(viewer, Viewer::RequesterWithCode(_));
-    let task = match viewer {
-        Viewer::Custodian(share) => custodian_task(id, &progress, share, note.as_ref()),
-        Viewer::RequesterWaiting => invitation(format!("{}{}", site.origin, path(id)), &progress),
-        Viewer::RequesterWithCode(code) => view! { <CurrentCode code /> }.into_any(),
-        Viewer::RequesterReadyToRedeal => view! { <RedealForm id /> }.into_any(),
-    };
-    let steps = if has_code { (task, guide).into_any() } else { (guide, task).into_any() };
-    let new_custodians = progress.redeal.map(|redeal| view! { <NewCustodians redeal /> });
-
     view! {
-        <CardPage class="quorum-card">
-            <Heading title lede />
+        <CardWithRemarks remarks=(end, refresh_link(id)).into_any()>
+            <Heading title>{embed(&lede, purpose)}</Heading>
             <Note note />
-            <div id="live" class="stack" data-events=events data-shown=shown data-whole=is_requester.then_some("")>
-                {summary}
-            </div>
-            {dropped}
-            {new_custodians}
-            {steps}
-            <div class="links">
-                <ButtonLink label=t!("quorum-refresh") href=path(id) kind=Kind::Quiet />
-                {end}
-            </div>
-        </CardPage>
+            {if has_code { (task, guide).into_any() } else { (guide, task).into_any() }}
+            {progress.redeal.map(|redeal| view! { <NewCustodians redeal /> })}
+            <hr />
+            {people}
+        </CardWithRemarks>
     }
+    .into_any()
 }
 
-fn heading(viewer: &Viewer, progress: &Progress) -> String {
-    let missing = usize::from(progress.threshold).saturating_sub(progress.provided);
-    match (viewer, progress.redeal.is_some()) {
-        (Viewer::Custodian(_), true) => t!("quorum-redeal-custodian-heading"),
-        (Viewer::Custodian(_), false) => t!("quorum-custodian-heading"),
-        (Viewer::RequesterWithCode(_), _) => t!("quorum-code-heading"),
-        (_, true) => t!("quorum-redeal-requester-heading"),
-        // Enough custodians have approved, but the request is stuck, for example on a forged share or a rate limit.
-        (_, false) if missing == 0 => t!("quorum-session-title"),
-        (_, false) => t!("quorum-requester-heading", missing = missing),
-    }
-}
+fn custodian_page(
+    Parts { id, note, guide, people }: Parts,
+    progress: Progress,
+    holder: Holder,
+    share: SecretText,
+) -> AnyView {
+    let has_just_approved = note.as_ref().is_some_and(|note| note.kind == NoteKind::Done);
+    // Enough shares do not close the form, because a forged one among them would then lock the genuine ones out.
+    let is_open = !progress.is_reconstructed && !has_just_approved;
+    let title = match (is_open, progress.is_complete()) {
+        (true, _) => t!("quorum-approve-heading"),
+        (false, true) => t!("quorum-complete-heading"),
+        (false, false) => t!("quorum-waiting", count = usize::from(progress.threshold) - progress.provided),
+    };
+    let warning = (is_open && progress.requested_by.is_none() && guide.is_none()).then(|| {
+        view! { <p class="unverified"><strong>{t!("quorum-unverified")}</strong>" "{t!("quorum-unverified", "text")}</p> }
+    });
+    let reason = (!progress.reason.is_empty()).then(|| {
+        view! { <p class="panel reason"><span class="quiet">{t!("quorum-reason")}</span>" "<q><bdi>{progress.reason.clone()}</bdi></q></p> }
+    });
+    let complete = progress.is_complete().then(|| {
+        let text = match progress.redeal {
+            _ if is_open => t!("quorum-unchecked"),
+            Some(_) => t!("quorum-redeal-complete"),
+            None => t!("quorum-complete"),
+        };
+        view! { <p class="panel">{text}</p> }
+    });
 
-/// Renders the number of approvals, which `public/quorum.js` keeps up to date.
-fn approval_count(progress: &Progress) -> AnyView {
-    let Progress { waiting, provided, threshold, .. } = *progress;
-    let count = t!("quorum-agreed-count", waiting = waiting, provided = provided, threshold = threshold);
-    view! { <span role="status">{count}</span> }.into_any()
-}
-
-fn requester_summary(progress: &Progress, now: Timestamp) -> AnyView {
-    let is_approved = (0..usize::from(progress.threshold)).map(|index| index < progress.provided);
-    let segments = is_approved.map(|it| view! { <span class=it.then_some("approved")></span> }).collect_view();
-    let count = embed(&t!("quorum-agreed-with-you", count = SLOT), approval_count(progress));
-    let expiry = time_left(now.secs_until(progress.expires_at));
-    let reason = progress.reason.clone();
-    let reason =
-        (!reason.is_empty()).then(|| view! { <Facts><Fact name=t!("quorum-reason-of-yours")>{reason}</Fact></Facts> });
+    let sign_in = holder.sign_in_url.filter(|_| is_open).map(|href| {
+        let link = view! { <a href=href>{t!("quorum-sign-in-to-approve", "link")}</a> };
+        view! { <p>{embed(&t!("quorum-sign-in-to-approve", link = SLOT), link)}</p> }
+    });
+    let switches = (is_open && holder.vault.is_some()).then(|| view! { <ShareSwitches /> });
+    let refused = !share.text().is_empty() && note.as_ref().is_some_and(|note| note.kind == NoteKind::Refused);
+    let lede = what_is_asked(&progress);
+    let form = is_open.then(|| view! { <ApprovalForm id progress share refused vault=holder.vault /> });
 
     view! {
-        <div class="approvals">
-            <div aria-hidden="true">{segments}</div>
-            <p>{count}</p>
-            <p>{expiry}</p>
+        <CardWithRemarks remarks=(sign_in, switches, refresh_link(id)).into_any()>
+            <Heading title>{lede}</Heading>
+            <Note note />
+            {warning}{reason}{guide}{people}{complete}{form}
+        </CardWithRemarks>
+    }
+    .into_any()
+}
+
+/// Says who wants what, and for which account.
+fn what_is_asked(progress: &Progress) -> AnyView {
+    // The sentence has two slots. The address comes first in every language.
+    let sentence = match progress.redeal {
+        Some(_) => t!("quorum-wants-new-shares", who = SLOT, purpose = SLOT),
+        None => t!("quorum-wants-codes", who = SLOT, purpose = SLOT),
+    };
+    let (start, rest) = sentence.split_at(sentence.find(SLOT).map_or(0, |at| at + SLOT.len()));
+    let who = match &progress.requested_by {
+        Some(address) => view! { <strong>{shown_address(address)}</strong> }.into_any(),
+        None => t!("quorum-someone").into_any(),
+    };
+    (embed(start, who), embed(rest, emphasised(account_name(&progress.purpose, &progress.prefix)))).into_any()
+}
+
+/// Without JavaScript, the page does not update by itself.
+fn refresh_link(id: QuorumId) -> AnyView {
+    view! { <NoScript><p><a href=path(id)>{t!("quorum-refresh")}</a></p></NoScript> }.into_any()
+}
+
+#[component]
+fn ApprovalForm(
+    id: QuorumId,
+    progress: Progress,
+    share: SecretText,
+    refused: bool,
+    vault: Option<VaultAccess>,
+) -> impl IntoView {
+    let Progress { redeal, requested_by, public_key, group_hash, .. } = progress;
+    let consequence = match (redeal, requested_by) {
+        (Some(redeal), _) => Some(
+            view! {
+                <NewCustodians redeal />
+                <p class="unverified">{t!("quorum-redeal-consequence")}" "{t!("quorum-old-shares")}</p>
+            }
+            .into_any(),
+        ),
+        (None, Some(address)) => Some(
+            view! { <p class="small">{embed(&t!("quorum-consequence", who = SLOT), shown_address(&address))}</p> }
+                .into_any(),
+        ),
+        (None, None) => None,
+    };
+    let labels = SendLabels {
+        from_field: t!("quorum-approve"),
+        with_passkey: t!("quorum-approve", "with-passkey"),
+        with_secret: t!("quorum-approve", "with-secret"),
+    };
+
+    view! {
+        <hr />
+        {consequence}
+        <div class="decision">
+            <PostForm once=true action={action::<SubmitShare>(id)} class="stack">
+                <ShareControls labels share refused vault group_hash>
+                    <EncryptionHelp recipient=public_key />
+                </ShareControls>
+            </PostForm>
+            <ButtonForm once=true action={action::<Decline>(id)} label=t!("quorum-decline") kind=Kind::Outlined />
         </div>
-        {reason}
     }
-    .into_any()
-}
-
-/// Renders the time until the session expires: a live countdown in the last hour, and a rounded duration before that.
-fn time_left(secs: u64) -> AnyView {
-    if Duration::from_secs(secs) > Duration::from_hours(1) {
-        t!("quorum-expires-in", time = time::rounded_duration(secs)).into_any()
-    } else {
-        view! { <Countdown text=countdown!("quorum-expires-in") secs short=true /> }.into_any()
-    }
-}
-
-fn custodian_summary(progress: &Progress, now: Timestamp) -> AnyView {
-    let ago = progress.started_at.and_then(|at| time::ago(at, now));
-    let label = ago.map_or_else(|| t!("quorum-who"), |ago| t!("quorum-who-and-when", ago = ago));
-    let address = progress.requested_by.clone();
-    let warning = address.is_none().then(|| view! { <p class="unverified">{t!("quorum-unverified-warning")}</p> });
-
-    let reason = if progress.reason.is_empty() {
-        t!("quorum-no-reason").into_any()
-    } else {
-        let text = progress.reason.clone();
-        view! { <q><bdi>{text}</bdi></q><p class="quiet">{t!("quorum-typed")}</p> }.into_any()
-    };
-    let count = approval_count(progress);
-    let duration = time::rounded_duration(now.secs_until(progress.expires_at));
-    let allows = if progress.redeal.is_some() {
-        t!("quorum-allows-redeal", duration = duration)
-    } else {
-        t!("quorum-allows-codes", duration = duration)
-    };
-
-    view! {
-        <RequestedBy label address />
-        {warning}
-        <Facts>
-            <Fact name=t!("quorum-reason")>{reason}</Fact>
-            <Fact name=t!("quorum-agreed")>{count}</Fact>
-            <Fact name=t!("quorum-allows")>{allows}</Fact>
-        </Facts>
-    }
-    .into_any()
-}
-
-/// Renders the form in which a custodian submits their share. The form is left out once enough custodians have
-/// approved, or just after this custodian has approved.
-fn custodian_task(id: QuorumId, progress: &Progress, share: SecretText, note: Option<&NoteView>) -> AnyView {
-    let is_redeal = progress.redeal.is_some();
-    if progress.is_complete() {
-        let text = if is_redeal { t!("quorum-redeal-complete") } else { t!("quorum-complete") };
-        return view! { <p class="panel">{text}</p> }.into_any();
-    }
-    if note.is_some_and(|note| note.kind == NoteKind::Done) {
-        return ().into_any();
-    }
-
-    let refused = note.is_some();
-    let label = t!("quorum-share-to-give", group = group_name(progress));
-    let warning = is_redeal
-        .then(|| view! { <p class="unverified">{t!("quorum-redeal-custodian-intro")}" "{t!("quorum-old-shares")}</p> });
-    let advice = progress.requested_by.is_some().then(|| view! { <p class="footnote">{t!("quorum-unexpected")}</p> });
-    let recipient = progress.public_key.clone();
-
-    view! {
-        {warning}
-        <PostForm once=true action={action::<SubmitShare>(id)} class="stack">
-            <TextArea label name=field!(SubmitShare.share) value=share.text() rows=4 refused mono=true>
-                <QrButtons camera=true />
-            </TextArea>
-            <Submit label=t!("quorum-agree") />
-        </PostForm>
-        {advice}
-        <EncryptionHelp recipient />
-    }
-    .into_any()
 }
 
 #[component]
@@ -382,27 +446,6 @@ fn NewCustodians(redeal: Redeal) -> impl IntoView {
     }
 }
 
-fn invitation(link: String, progress: &Progress) -> AnyView {
-    let text =
-        if progress.redeal.is_some() { t!("quorum-redeal-requester-intro") } else { t!("quorum-requester-intro") };
-    view! { <InviteLink link /><p class="footnote">{text}</p> }.into_any()
-}
-
-fn dropped_shares(refusals: &[QuorumRefusal], now: Timestamp) -> AnyView {
-    let title = |refusal| match FormError::new(refusal, now).note.text {
-        NoteText::Message(Message { title, .. }) | NoteText::CountdownMessage(CountdownMessage { title, .. }) => title,
-    };
-    let items = refusals.iter().map(|refusal| view! { <li>{title(refusal)}</li> }).collect_view();
-
-    view! {
-        <section class="panel" aria-labelledby="dropped-title">
-            <h2 id="dropped-title">{t!("quorum-dropped")}</h2>
-            <ul class="points">{items}</ul>
-        </section>
-    }
-    .into_any()
-}
-
 #[component]
 fn RedealForm(id: QuorumId) -> impl IntoView {
     let days = NEW_SHARES_RETENTION.as_secs() / 86_400;
@@ -413,16 +456,17 @@ fn RedealForm(id: QuorumId) -> impl IntoView {
 }
 
 #[component]
-fn CurrentCode(code: Code) -> impl IntoView {
+fn CurrentCode(code: Code, kind: Kind) -> impl IntoView {
     view! {
-        <div class="panel quorum-code">
-            <p role="status">
-                <Digits code=code.digits.expose().clone() />
-                <TimeRing left=code.expires_in period=code.period />
-            </p>
-            <p class="footnote" aria-live="off">
-                <Countdown text=countdown!("quorum-code-left") secs=code.expires_in at_end=OnExpiry::Reload />
-            </p>
+        <div class="decision">
+            <div class="panel quorum-code">
+                <p id="code" role="status" translate="no"><Digits code=code.digits.expose().clone() /></p>
+                <p class="footnote" aria-live="off">
+                    <TimeRing left=code.expires_in period=code.period />
+                    <Countdown text=countdown!("quorum-code-left") secs=code.expires_in at_end=OnExpiry::Reload short=true />
+                </p>
+            </div>
+            <CopyText of="code" label=t!("quorum-copy-code") class=kind.class() />
         </div>
     }
 }

@@ -1,15 +1,20 @@
-//! Displays newly created shares, one card each. Each card prints on a separate page.
+//! Hands out new shares. Each has a row on the screen, and a page of its own on paper.
 
 use postern_core::model::Secret;
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
-use super::components::{SiteInfo, custodian_name};
+use super::components::{CopyText, ScriptFailures, SiteInfo, Wedge, account_name, custodian_name, emphasised};
 use super::drill::CreateDrill;
+use super::holder::{VaultAccess, VaultMarker};
 use crate::deal::{ShareSet, share_file_name};
 use crate::pasted::is_armored;
+use crate::share::Share;
 
-pub const SCRIPTS: &[&str] = &["copy.js", "save.js"];
+const SCRIPTS: &[&str] = &["copy.js", "save.js", "quorum/handout.js"];
+
+/// The look of the buttons in a row.
+const ROW_BUTTON: &str = "button small row-button";
 
 pub struct SharesView {
     group: GroupView,
@@ -30,6 +35,8 @@ struct GroupView {
     size: String,
     /// The secret's label, such as "Domain registrar". May be empty.
     purpose: String,
+    /// See [`Group::fingerprint`](crate::share::Group::fingerprint). `None` if the shares are encrypted.
+    fingerprint: Option<String>,
 }
 
 struct ShareView {
@@ -43,7 +50,9 @@ impl SharesView {
     pub fn new(set: ShareSet, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
         names.resize(set.shares.len(), String::new());
         let lines: Vec<_> = set.public_keys.iter().zip(&names).map(|(key, name)| format!("{key} {name}")).collect();
+        let first_share = set.shares.first().and_then(|text| text.expose().parse::<Share>().ok());
         let group = GroupView {
+            fingerprint: first_share.map(|share| share.group.fingerprint()),
             prefix: set.prefix,
             threshold: threshold.to_string(),
             size: names.len().to_string(),
@@ -61,80 +70,132 @@ impl SharesView {
         Self { group: GroupView { purpose, ..self.group }, ..self }
     }
 
-    /// Returns a blank share card. `public/quorum/deal.js` fills it in after splitting a secret in the browser.
+    /// Returns a list with one blank share. `public/quorum/deal.js` fills it in after splitting a secret in the browser.
     pub fn template() -> Self {
         let group = GroupView {
             prefix: "{prefix}".into(),
             threshold: "{threshold}".into(),
             size: "{size}".into(),
             purpose: "{purpose}".into(),
+            fingerprint: Some("{fingerprint}".into()),
         };
         let share = ShareView { index: "{index}".into(), name: "{name}".into(), text: Secret::new("{share}".into()) };
         Self { group, shares: vec![share], custodians: "{custodians}".into(), expires_at: None }
     }
 
-    pub fn reply(self) -> Reply {
-        Reply::page(t!("quorum-shares-title"), SCRIPTS, view! { <SharesPage view=self site=SiteInfo::current() /> })
+    pub fn reply(self, vault: Option<VaultAccess>) -> Reply {
+        Reply::page(
+            t!("quorum-shares-title"),
+            SCRIPTS,
+            view! { <SharesPage view=self vault site=SiteInfo::current() /> },
+        )
     }
 }
 
 #[component]
-pub fn SharesPage(view: SharesView, site: SiteInfo) -> impl IntoView {
-    let title = if view.expires_at.is_some() { t!("quorum-new-shares-heading") } else { t!("quorum-shares-heading") };
-    view! {
-        <SingleColumn class="wide quorum shares-page">
-            <Heading title />
-            <ShareCards view site />
-        </SingleColumn>
-    }
+pub fn SharesPage(view: SharesView, vault: Option<VaultAccess>, site: SiteInfo) -> impl IntoView {
+    view! { <SingleColumn class="wide quorum"><Handout view vault site /></SingleColumn> }
 }
 
+/// Everything on the page that hands out shares. `public/quorum/handout.js` runs its buttons.
 #[component]
-pub fn ShareCards(view: SharesView, site: SiteInfo) -> impl IntoView {
+pub fn Handout(view: SharesView, vault: Option<VaultAccess>, site: SiteInfo) -> impl IntoView {
     let SharesView { group, shares, custodians, expires_at } = view;
-    let card = |share| view! { <ShareCard share group=group.clone() site=site.clone() /> };
-    let cards = shares.into_iter().map(card).collect_view();
-    let GroupView { prefix, threshold, size, .. } = group;
-    let note = NoteView::wait(match expires_at {
-        Some(until) => {
-            message!("quorum-new-shares-kept", day = time::full(until))
-        }
-        None => {
-            message!("quorum-not-stored", size = &size, threshold = &threshold)
-        }
-    });
+    let GroupView { prefix, threshold, size, purpose, .. } = group.clone();
+    let name = account_name(&purpose, &prefix);
+    let lede =
+        embed(&t!("quorum-shares-intro", threshold = &threshold, size = &size, purpose = SLOT), emphasised(name));
+    let (title, warning) = match expires_at {
+        Some(until) => (t!("quorum-new-shares-heading"), t!("quorum-new-shares-kept", day = time::full(until))),
+        None => (t!("quorum-shares-heading"), t!("quorum-not-stored")),
+    };
+
+    // A vault takes only a share that is not encrypted.
+    let vault = vault.filter(|_| shares.iter().all(|share| !is_armored(share.text.expose())));
+    let names = shares.iter().map(|share| (share.index.clone(), share.name.clone())).collect();
+    let rows = shares
+        .into_iter()
+        .map(|share| view! { <ShareRow share group=group.clone() site=site.clone() /> })
+        .collect_view();
+    let print = t!("quorum-print", size = &size);
 
     view! {
-        <Note note=note />
-        {expires_at.map(|_| view! { <p>{t!("quorum-old-shares")}</p> })}
-        <p hidden=true data-print="" class="print-all">
-            <button type="button" class="button filled">{t!("quorum-print")}</button>
-        </p>
-        <div class="shares">{cards}</div>
-        <section class="section" aria-labelledby="drills-title">
-            <h2 id="drills-title">{t!("quorum-drills-offer")}</h2>
-            <p>{t!("quorum-drills-offer-text")}</p>
-            // Forms usually carry a short-lived token against double submission. This form has none, because printing
-            // the shares can take long, and the page cannot be reloaded for a new token.
-            <PostForm new_tab=true action=CreateDrill::PATH>
-                <input type="hidden" name=field!(CreateDrill.prefix) value=prefix />
-                <input type="hidden" name=field!(CreateDrill.threshold) value=threshold />
-                <input type="hidden" name=field!(CreateDrill.custodians) value=custodians />
-                <Submit label=t!("quorum-create-drill") kind=Kind::Outlined />
-            </PostForm>
+        <div class="quorum-head handout-head">
+            <Heading title>{lede}</Heading>
+            <div>
+                <PrintButton label=print class=Kind::Filled.class() icon=IconName::Printer />
+                <p class="hint">{t!("quorum-print-hint")}</p>
+            </div>
+        </div>
+        <div class="handout" data-is-shown-once=expires_at.is_none()>
+            <div class="holders" data-downloaded=t!("quorum-downloaded") data-in-vault=t!("quorum-in-your-vault")>
+                <p class="holders-warning"><Icon name=IconName::Warning />{warning}</p>
+                {rows}
+            </div>
+            <div class="handout-side">
+                {vault.map(|vault| view! { <KeepBox names vault /> })}
+                <section class="handout-box" aria-labelledby="test-title">
+                    <h2 id="test-title">{t!("quorum-test")}</h2>
+                    <p class="quiet">{if expires_at.is_some() { t!("quorum-test", "replaced") } else { t!("quorum-test", "text") }}</p>
+                    {expires_at.map(|_| view! { <p class="quiet">{t!("quorum-old-shares")}</p> })}
+                    <p><a href=Page::QUORUM_REQUEST.path() target="_blank">{t!("quorum-test", "link")}</a>" "<Icon name=IconName::ArrowUpRight /></p>
+                </section>
+            </div>
+            <DrillOffer prefix threshold custodians />
+        </div>
+    }
+}
+
+/// Offers to keep one of the shares in a vault. `names` has the index and the name of each.
+#[component]
+fn KeepBox(names: Vec<(String, String)>, vault: VaultAccess) -> impl IntoView {
+    let options = names.into_iter().map(|(index, name)| view! { <option value=index>{name}</option> }).collect_view();
+    let kept = Message::new(t!("quorum-kept", name = "{name}"), t!("quorum-kept", "text"));
+    view! {
+        <section data-stage="keep" class="handout-box" hidden=true aria-labelledby="keep-title">
+            <h2 id="keep-title">{t!("quorum-keep")}</h2>
+            <p class="quiet">{t!("quorum-keep", "text")}</p>
+            <div class="says" data-says="" tabindex="-1"></div>
+            <div class="field-row">
+                <select class="input" aria-label=t!("quorum-keep", "name") data-errors="no-name">
+                    <option value="">{t!("quorum-keep", "choose")}</option>
+                    {options}
+                </select>
+                <button type="button" class="button outlined" data-press="keep">{t!("quorum-keep", "button")}</button>
+            </div>
         </section>
-        <p class="next-step"><ButtonLink label=t!("quorum-to-quorum") href=Page::QUORUM.path() kind=Kind::Outlined /></p>
+        <VaultMarker vault />
+        <NoteTemplate when="no-name" note=NoteView::refused(Message::title_only(t!("quorum-keep", "no-name"))) />
+        <NoteTemplate when="kept" note=NoteView::done(kept) />
+        <ScriptFailures />
+    }
+}
+
+#[component]
+fn DrillOffer(prefix: String, threshold: String, custodians: String) -> impl IntoView {
+    let button =
+        view! { <button type="submit" class="button quiet small">{t!("quorum-drill-offer", "button")}</button> };
+    // Forms usually carry a short-lived token against double submission. This form has none, because printing the shares
+    // can take long, and the page cannot be reloaded for a new token.
+    view! {
+        <PostForm new_tab=true action=CreateDrill::PATH class="hint">
+            <input type="hidden" name=field!(CreateDrill.prefix) value=prefix />
+            <input type="hidden" name=field!(CreateDrill.threshold) value=threshold />
+            <input type="hidden" name=field!(CreateDrill.custodians) value=custodians />
+            {embed(&t!("quorum-drill-offer", button = SLOT), button)}
+        </PostForm>
     }
 }
 
 /// Renders one share. Elements marked `data-line` are included in the downloaded text file.
 #[component]
-fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoView {
+fn ShareRow(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoView {
     let ShareView { index, name, text } = share;
-    let GroupView { prefix, threshold, size, purpose } = group;
+    let GroupView { prefix, threshold, size, purpose, fingerprint } = group;
     let encrypted = is_armored(text.expose());
     let id = format!("share-{index}");
     let sheet = format!("sheet-{index}");
+    let name_id = format!("{id}-name");
     let file = share_file_name(&prefix, &index, encrypted);
 
     let instructions = if encrypted {
@@ -143,48 +204,42 @@ fn ShareCard(share: ShareView, group: GroupView, site: SiteInfo) -> impl IntoVie
         t!("quorum-how-to", origin = &site.origin)
     };
     let line = (!encrypted).then_some("");
-    let lines = text.expose().lines().map(|line| view! { <span data-line="">{line.to_owned()}"\n"</span> });
+    let lines =
+        text.expose().lines().map(|line| view! { <span data-line="">{line.to_owned()}"\n"</span> }).collect_view();
     let download_id = if encrypted { id.clone() } else { sheet.clone() };
 
-    let label = format!("{id}-label");
-    let name_id = format!("{id}-name");
-    let caption = t!("quorum-share-of", index = &index, size = &size, prefix = &prefix);
-    let purpose = (!purpose.is_empty()).then(
-        || view! { <p data-purpose="" data-line=line><strong>{t!("quorum-share-for", purpose = purpose)}</strong></p> },
-    );
+    let facts = [
+        Some(t!("quorum-share-of", index = &index, size = &size, purpose = account_name(&purpose, &prefix))),
+        Some(t!("quorum-share-explained", threshold = &threshold, size = &size)),
+        Some(t!("quorum-share-prefix", prefix = &prefix)),
+        fingerprint.map(|fingerprint| t!("quorum-share-fingerprint", fingerprint = fingerprint)),
+    ];
+    let facts = facts.into_iter().flatten().map(|fact| view! { <p data-line=line>{fact}</p> }).collect_view();
     let labelled_by = name_id.clone();
+    let number = t!("quorum-share-number", index = &index);
 
     view! {
-        <article class="card share" id=sheet aria-labelledby=labelled_by>
-            <div class="custodian-head">
-                <Mark />
-                <div>
-                    <h2 id=name_id data-line=line>{name}</h2>
-                    <p class="quiet" data-line=line>{caption}</p>
-                    {purpose}
-                </div>
+        <article class="holder" id=sheet aria-labelledby=labelled_by>
+            <Wedge index size />
+            <div class="item-words">
+                <h2 id=name_id data-line=line>{name}</h2>
+                <p class="item-facts">{number}" "<span class="pill" hidden=true></span></p>
             </div>
-            <Facts>
-                <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
-                <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
-                <Fact name=t!("quorum-portal")>{site.origin}</Fact>
-                <Fact name=t!("quorum-dealt")>{time::day(site.now)}</Fact>
-            </Facts>
-            <div class="custodian-body">
+            <div class="holder-actions">
+                // The stylesheet shows the sheet while this is open. Inside it, the sheet could not be printed.
+                <details name="shown"><summary class=ROW_BUTTON><Icon name=IconName::QrCode />{t!("quorum-show")}</summary></details>
+                <CopyText of=id.clone() label=t!("quorum-copy") class=ROW_BUTTON />
+                <DownloadButton of=download_id file_name=file label=t!("quorum-download") class=ROW_BUTTON icon=IconName::Download />
+            </div>
+            <div class="holder-sheet">
+                <div class="on-paper">{facts}<Created origin=site.origin on=site.now /></div>
                 <QrCode text=text.expose().clone() label=t!("quorum-qr-label") />
-                <div class="key-box">
-                    <p class="label" id=label.clone()>{t!("quorum-share")}</p>
-                    <p class="key one-piece" class:file=encrypted>
-                        <code id=id.clone() translate="no" aria-labelledby=label role="group" data-as-is="">{lines.collect_view()}</code>
-                    </p>
-                    <div class="keeping">
-                        <CopyButton of=id copy=t!("quorum-copy") copied=t!("quorum-copied") not_copied=t!("quorum-not-copied") />
-                        <DownloadButton of=download_id file_name=file label=t!("quorum-download") />
-                    </div>
-                </div>
+                <p class="key one-piece" class:file=encrypted>
+                    <code id=id translate="no" aria-label=t!("quorum-share") role="group" data-as-is="">{lines}</code>
+                </p>
+                <p class=(!encrypted).then_some("on-paper") data-line=line>{instructions}</p>
+                <p class="on-paper" data-line=line>{t!("quorum-rescue")}</p>
             </div>
-            <p class="sheet-for" data-line=line>{t!("quorum-share-explained")}" "{instructions}</p>
-            <p class="sheet-for" data-line="">{t!("quorum-rescue")}</p>
         </article>
     }
 }

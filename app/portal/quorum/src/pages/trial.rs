@@ -1,4 +1,4 @@
-//! "Try a sample": a quorum session for a public test secret, in which one visitor plays every custodian. The shares
+//! "Try it with a sample": a quorum session for a public test secret, in which one visitor plays every custodian. The shares
 //! are kept in a cookie, so the quorum service needs no special case for samples.
 
 use std::time::Duration;
@@ -27,17 +27,18 @@ const SEPARATOR: &str = ".";
 /// The query parameter `?with=share`. In the demo, it shows the session as an approving custodian would see it.
 const AS_CUSTODIAN: (&str, &str) = ("with", "share");
 
-/// The shares that the "Try a sample" demo creates, ordered by index.
+/// The shares that the "Try it with a sample" demo creates, ordered by index.
 pub struct Trial(Vec<Secret<String>>);
 
 impl Trial {
-    /// Starts the "Try a sample" demo: splits a public test secret, and requests a TOTP code with the first share.
+    /// Starts the "Try it with a sample" demo: splits a public test secret, and requests a TOTP code with the first share.
     pub async fn begin(
         quorum: &Quorum,
         network: Network,
         requester: Option<&Participant>,
     ) -> Result<(Self, NewQuorumSession)> {
-        let deal = Deal { secret: KEY.to_owned().into(), size: SIZE, threshold: THRESHOLD, ..Deal::default() };
+        let purpose = t!("quorum-sample-purpose");
+        let deal = Deal { secret: KEY.to_owned().into(), size: SIZE, threshold: THRESHOLD, purpose, ..Deal::default() };
         let shares = quorum.deal(network, requester, deal).await?.shares;
 
         let reason = t!("quorum-sample-reason");
@@ -58,8 +59,7 @@ impl Trial {
         reply.page_cookie(SHARES_COOKIE, &shares.join(SEPARATOR), &paths::session(id), LIFETIME)
     }
 
-    /// Reads the sample shares from the cookie. Returns `None` unless this browser started the session with the "Try a
-    /// sample" button.
+    /// Reads the sample shares from the cookie. Returns `None` unless this browser started the session with the "Try it with a sample" button.
     pub fn load(progress: &Progress) -> Option<Self> {
         let parse = |text: &str| {
             let share = text.parse::<Share>().ok()?;
@@ -78,7 +78,7 @@ impl Trial {
     }
 }
 
-/// Tells a visitor of the "Try a sample" demo what to do next, with a link to that step.
+/// Tells a visitor of the "Try it with a sample" demo what to do next, with a link to that step.
 pub fn trial_guide(id: QuorumId, progress: &Progress, is_requester: bool) -> AnyView {
     let index = progress.provided + 1;
     let (name, value) = AS_CUSTODIAN;

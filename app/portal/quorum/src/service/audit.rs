@@ -13,7 +13,7 @@ use crate::records::Session;
 /// The fields of one audit event. Empty fields are not recorded.
 #[derive(Default)]
 pub(super) struct AuditFacts<'a> {
-    pub requester: Option<&'a Participant>,
+    pub actor: Option<&'a Participant>,
     pub prefix: String,
     pub fingerprint: String,
     pub purpose: &'a str,
@@ -25,13 +25,18 @@ impl<'a> AuditFacts<'a> {
     /// Collects the details of a quorum session for an audit event. Lists only the shares that have proved genuine.
     pub fn of(session: &'a Session) -> Self {
         Self {
-            requester: session.requester.as_ref(),
+            actor: session.requester.as_ref(),
             prefix: session.group.prefix(),
             fingerprint: session.group.fingerprint(),
             purpose: &session.group.purpose,
             reason: &session.reason,
             share_indexes: session.verified_indexes(),
         }
+    }
+
+    /// Collects the details for an event in which `actor` approves or declines the request.
+    pub fn of_response(session: &'a Session, actor: Option<&'a Participant>) -> Self {
+        Self { actor, share_indexes: Vec::new(), ..Self::of(session) }
     }
 
     /// Converts the fields into name-value pairs for the audit event. These pairs stay out of the unencrypted server
@@ -57,10 +62,10 @@ impl<'a> AuditFacts<'a> {
 
 impl Quorum {
     pub(super) async fn record(&self, action: Action, network: Network, facts: AuditFacts<'_>) -> Result<()> {
-        let actor = facts.requester.map_or(Actor::ANONYMOUS, |requester| requester.actor.clone());
+        let actor = facts.actor.map_or(Actor::ANONYMOUS, |participant| participant.actor.clone());
 
         let mut event = self.audit.event(action, actor, Some(network)).detail(&facts.prefix);
-        event.address = facts.requester.and_then(|requester| requester.address.clone());
+        event.address = facts.actor.and_then(|participant| participant.address.clone());
         event.values = facts.values();
 
         Ok(self.audit.record(event).await?)

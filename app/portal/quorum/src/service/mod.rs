@@ -20,7 +20,8 @@ use super::deal::{Deal, ShareSet, display_purpose, parse_label};
 use super::error::{QuorumRefusal, Result};
 use super::participant::Participant;
 use super::pasted::normalize_armor;
-use super::records::{Redeal, Session};
+use super::records::{Redeal, Sender, Session};
+use super::response::{Responder, Response, ResponseKind};
 use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
 use super::tables;
@@ -53,9 +54,10 @@ const TEN_MINUTES: Duration = Duration::from_mins(10);
 const SPLIT_LIMIT: Limit = Limit::new("quorum-deals", 60, TEN_MINUTES);
 const NEW_SESSION_LIMIT: Limit = Limit::new("quorum-sessions", 60, Duration::from_hours(1));
 const SHARE_SUBMISSION_LIMIT: Limit = Limit::new("quorum-joins", 120, TEN_MINUTES);
+const DECLINE_LIMIT: Limit = Limit::new("quorum-declines", 120, TEN_MINUTES);
 /// Limits how many shares one IP network can submit to one quorum session.
 const SESSION_SHARE_LIMIT: Limit = Limit::new("quorum-session-joins", 60, TEN_MINUTES);
-/// Limits how often one IP network can fetch TOTP codes. Only requests with the correct private key count.
+/// Limits how often one IP network can fetch TOTP codes. Only requests that get a code count.
 const CODE_REQUEST_LIMIT: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
 /// Limits how often TOTP codes can be fetched from one session. Even if the code changes every 15 seconds, each code
 /// can be fetched three times.
@@ -108,6 +110,26 @@ pub enum SubmittedShare<'a> {
     Encrypted(&'a str),
 }
 
+/// A submission that has the right form.
+enum ParsedShare {
+    Plain(Share),
+    /// An armored age file.
+    Encrypted(String),
+}
+
+impl ParsedShare {
+    fn parse(share: SubmittedShare<'_>) -> Result<Self, QuorumRefusal> {
+        match share {
+            SubmittedShare::Plain(line) => Ok(Self::Plain(line.parse()?)),
+            SubmittedShare::Encrypted(file) => {
+                let file = normalize_armor(file.trim());
+                let is_valid = file.len() <= MAX_ENCRYPTED_SHARE_BYTES && is_age_file(&file);
+                if is_valid { Ok(Self::Encrypted(file)) } else { Err(QuorumRefusal::NotEncrypted) }
+            }
+        }
+    }
+}
+
 /// Whether a submitted share already counts towards the threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareStatus {
@@ -125,12 +147,14 @@ pub struct Progress {
     pub purpose: String,
     /// The verified email address of the account that started the session.
     pub requested_by: Option<EmailAddress>,
-    /// When the session was created. `None` for sessions from Postern 0.2.0, which did not store the time.
-    pub started_at: Option<Timestamp>,
+    /// See [`Group::hash`].
+    pub group_hash: String,
     /// The reason that the requester typed. May be empty.
     pub reason: String,
     /// The number of custodians who have submitted a share, including the requester.
     pub provided: usize,
+    /// Whether the shares have given the secret. Until then, any of them may prove to be forged.
+    pub is_reconstructed: bool,
     /// The number of encrypted shares that have not been decrypted yet.
     pub waiting: usize,
     pub threshold: u8,
@@ -138,8 +162,8 @@ pub struct Progress {
     /// The session's public key. A custodian can encrypt their share with it before submitting the share.
     pub public_key: String,
     pub expires_at: Timestamp,
-    /// One reason for each submitted share that the session discarded, newest last.
-    pub dropped: Vec<QuorumRefusal>,
+    /// Who has made the request, sent a share or declined, in the order in which the request's page lists them.
+    pub responses: Vec<Response>,
     /// Set if this session asks to replace all shares with new ones. The new shares are withheld until the old ones are
     /// revoked.
     pub redeal: Option<Redeal>,
@@ -152,10 +176,12 @@ impl Progress {
         self.provided >= usize::from(self.threshold)
     }
 
-    /// Serializes the progress as a server-sent event payload.
+    /// Returns the payload of a server-sent event, which changes whenever the request's page would change.
     pub(crate) fn to_json(&self) -> String {
-        let complete = self.is_complete();
-        format!("{{\"provided\":{},\"waiting\":{},\"complete\":{complete}}}", self.provided, self.waiting)
+        let Self { provided, waiting, responses, .. } = self;
+        let ticks = responses.iter().filter(|response| response.kind == ResponseKind::Approved).count();
+        let counts = format!(r#""provided":{provided},"waiting":{waiting},"approved":{ticks}"#);
+        format!(r#"{{{counts},"responses":{},"complete":{}}}"#, responses.len(), self.is_reconstructed)
     }
 }
 
@@ -217,7 +243,8 @@ impl Quorum {
         let order = WorkOrder::new(WorkPriority::Creation, network);
         let shares = self.backend.blocking_pool.execute(order, move || deal.split(&*entropy)).await??;
 
-        let facts = AuditFacts { requester, prefix: shares.prefix.clone(), purpose: &purpose, ..AuditFacts::default() };
+        let facts =
+            AuditFacts { actor: requester, prefix: shares.prefix.clone(), purpose: &purpose, ..AuditFacts::default() };
         self.record(Action::QuorumDealt, network, facts).await?;
         Ok(shares)
     }
@@ -263,8 +290,8 @@ impl Quorum {
         let id: QuorumId = self.backend.entropy.id();
         let public_key = identity.to_public();
         let expires_at = now + Duration::from_secs(ttl_secs);
-        let mut session =
-            Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, now..expires_at)?;
+        let sender = Sender { network: self.hash_network(&id, network), responder: Responder::new(requester, now) };
+        let mut session = Session::begin(&share, sender, &public_key, reason, now..expires_at)?;
         session.requester = requester.cloned();
         session.redeal = redeal;
 
@@ -277,7 +304,7 @@ impl Quorum {
         Ok(NewQuorumSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
     }
 
-    /// Approves a TOTP code request by submitting a share.
+    /// Approves a TOTP code request by submitting a share. The request and the audit log name the `approver`.
     ///
     /// # Errors
     ///
@@ -286,9 +313,10 @@ impl Quorum {
         &self,
         id: &QuorumId,
         network: Network,
+        approver: Option<&Participant>,
         share: SubmittedShare<'_>,
     ) -> Result<ShareStatus> {
-        self.submit(id, network, share, false).await
+        self.submit(id, network, approver, share, false).await
     }
 
     /// Like [`Self::submit_share`], but can also approve a request to replace the custodians. The caller must first
@@ -301,41 +329,69 @@ impl Quorum {
         &self,
         id: &QuorumId,
         network: Network,
+        approver: Option<&Participant>,
         share: SubmittedShare<'_>,
     ) -> Result<ShareStatus> {
-        self.submit(id, network, share, true).await
+        self.submit(id, network, approver, share, true).await
     }
 
     async fn submit(
         &self,
         id: &QuorumId,
         network: Network,
+        approver: Option<&Participant>,
         share: SubmittedShare<'_>,
         reviewed: bool,
     ) -> Result<ShareStatus> {
         self.check_network_limit(&SHARE_SUBMISSION_LIMIT, network).await?;
-        let source = self.hash_network(id, network);
-        self.check_session_limit(&SESSION_SHARE_LIMIT, &source).await?;
+        let sender =
+            Sender { network: self.hash_network(id, network), responder: Responder::new(approver, self.now()) };
+        self.check_session_limit(&SESSION_SHARE_LIMIT, &sender.network).await?;
 
-        match share {
-            SubmittedShare::Plain(line) => {
-                let share: Share = line.parse().map_err(QuorumRefusal::from)?;
+        let share = ParsedShare::parse(share)?;
+        let (status, share_indexes) = match &share {
+            ParsedShare::Plain(share) => {
                 self.check_not_retired(&share.group).await?;
-                self.update_session(id, |session| session.require_review(reviewed)?.add_share(&share, &source)).await?;
-                Ok(ShareStatus::Counted)
+                (ShareStatus::Counted, vec![share.index])
             }
-            SubmittedShare::Encrypted(file) => {
-                let file = normalize_armor(file.trim());
-                if file.len() > MAX_ENCRYPTED_SHARE_BYTES || !is_age_file(&file) {
-                    return Err(QuorumRefusal::NotEncrypted.into());
-                }
-                self.update_session(id, |session| {
-                    session.require_review(reviewed)?.add_encrypted_share(&source, &file)
-                })
-                .await?;
-                Ok(ShareStatus::Waiting)
-            }
+            ParsedShare::Encrypted(_) => (ShareStatus::Waiting, Vec::new()),
+        };
+        let add = |session: &mut Session| match &share {
+            ParsedShare::Plain(share) => session.require_review(reviewed)?.add_share(share, sender.clone()),
+            ParsedShare::Encrypted(file) => session.require_review(reviewed)?.add_encrypted_share(file, sender.clone()),
+        };
+
+        // No share may count without an audit event, so the event comes first. Trying the share on a copy of the session
+        // keeps refused shares out of the log.
+        let mut copy = self.find(id).await?;
+        add(&mut copy)?;
+        let facts = AuditFacts { share_indexes, ..AuditFacts::of_response(&copy, approver) };
+        self.record(Action::QuorumApproved, network, facts).await?;
+
+        self.update_session(id, add).await?;
+        Ok(status)
+    }
+
+    /// Notes that somebody declines a request. Anybody who has the link can do so, and therefore it neither ends the
+    /// request nor keeps them from approving it later.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended, or the network is rate limited.
+    pub async fn decline(&self, id: &QuorumId, network: Network, participant: Option<&Participant>) -> Result<()> {
+        self.check_network_limit(&DECLINE_LIMIT, network).await?;
+        let responder = Responder::new(participant, self.now());
+
+        let mut session = self.find(id).await?;
+        // A repeated decline writes nothing, so that it cannot compete with approvals for the record.
+        if session.declines.add(responder.clone()).is_none() {
+            return Ok(());
         }
+        let added = self.update_session(id, |session| Ok(session.declines.add(responder.clone()))).await?;
+        let Some(entry) = added else { return Ok(()) };
+
+        let named = participant.filter(|_| entry.address.is_some());
+        self.record(Action::QuorumDeclined, network, AuditFacts::of_response(&session, named)).await
     }
 
     /// Returns the state of a session.
@@ -348,9 +404,8 @@ impl Quorum {
         let has_new_shares = session.has_new_shares();
         // Creating the new shares deletes the submitted ones, and keeps only their indexes.
         let provided = if has_new_shares { session.verified_indexes().len() } else { session.provided() };
-        let Session {
-            group, public_key, requester, reason, started_at, expires_at, waiting, dropped, mut redeal, ..
-        } = session;
+        let (responses, is_reconstructed) = (session.responses(), session.is_reconstructed());
+        let Session { group, public_key, requester, reason, expires_at, waiting, mut redeal, .. } = session;
 
         // Two sessions may race to replace the same shares. Show the new shares only if this session won.
         if let Some(Redeal { new_shares: new_shares @ Some(_), .. }) = &mut redeal
@@ -363,15 +418,16 @@ impl Quorum {
             prefix: group.prefix(),
             purpose: display_purpose(&group.purpose),
             requested_by: requester.and_then(|requester| requester.address),
-            started_at,
+            group_hash: group.hash(),
             reason,
             provided,
+            is_reconstructed,
             waiting: waiting.len(),
             threshold: group.threshold,
             size: group.size,
             public_key,
             expires_at,
-            dropped: dropped.into_iter().map(QuorumRefusal::from).collect(),
+            responses,
             redeal,
             can_end: !has_new_shares,
         })
@@ -399,28 +455,27 @@ impl Quorum {
     ) -> Result<SharedSecret> {
         let now = self.now();
         let key = tables::session(id);
+        // The loop repeats after a write conflict, but the request must count towards the rate limits only once.
         let mut is_counted = false;
+        let mut is_audited = false;
         let mut update = self.backend.records.update(&key, now);
 
         loop {
             let mut session = self.require_session(id, update.load().await?, now).await?;
             let identity = self.authenticate(id, &session, network, private_key).await?;
-            // This loop repeats after a write conflict, but the request must count towards the rate limits only once.
-            // It counts after authentication, so that a stranger cannot use up the limits.
-            if !std::mem::replace(&mut is_counted, true) {
-                self.check_network_limit(&CODE_REQUEST_LIMIT, network).await?;
-                self.check_session_limit(&SESSION_CODE_LIMIT, &id.to_string()).await?;
-            }
-
             if session.redeal.is_some() != is_redeal {
                 return Err(QuorumRefusal::ReplacesShares.into());
+            }
+            // Only an answer with the secret counts. A waiting page reloads whenever somebody sends a share, so anybody
+            // with the link could otherwise use up the limits.
+            if session.is_reconstructed() && !std::mem::replace(&mut is_counted, true) {
+                self.check_code_limits(id, network).await?;
             }
             self.check_not_retired(&session.group).await?;
             if let Some(refusal) = session.known_refusal() {
                 return Err(refusal.into());
             }
 
-            let is_first_code = session.verified_indexes().is_empty();
             let recover = move || {
                 let before = session.search_state();
                 let secret = session.decrypt_waiting(&identity).and_then(|()| session.recover_secret(&identity));
@@ -428,15 +483,22 @@ impl Quorum {
                 (session, secret, changed)
             };
             let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
-            let (session, secret, changed) = self.backend.blocking_pool.execute(order, recover).await?;
+            let (mut session, secret, mut changed) = self.backend.blocking_pool.execute(order, recover).await?;
 
-            if !changed || update.write(&session, Some(session.expires_at)).await?.is_done() {
-                if secret.is_ok() && !is_redeal {
-                    // A session can show many codes, and each is audited. To save space, log the reason only once.
-                    let reason = if is_first_code { session.reason.as_str() } else { "" };
-                    self.record(Action::QuorumCodeShown, network, AuditFacts { reason, ..AuditFacts::of(&session) })
-                        .await?;
+            if secret.is_ok() && !std::mem::replace(&mut is_counted, true) {
+                self.check_code_limits(id, network).await?;
+            }
+
+            // An open page fetches every code. The log has the first one, and the first after each change of network.
+            let source = Some(self.hash_network(id, network));
+            if secret.is_ok() && !is_redeal && session.audited_network != source {
+                if !std::mem::replace(&mut is_audited, true) {
+                    self.record(Action::QuorumCodeShown, network, AuditFacts::of(&session)).await?;
                 }
+                session.audited_network = source;
+                changed = true;
+            }
+            if !changed || update.write(&session, Some(session.expires_at)).await?.is_done() {
                 return secret;
             }
         }
@@ -516,15 +578,15 @@ impl Quorum {
         if requester.is_revoked(&self.backend, now).await? { Err(QuorumRefusal::SessionEnded.into()) } else { Ok(()) }
     }
 
-    async fn update_session(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Result<()>) -> Result<()> {
+    async fn update_session<T>(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Result<T>) -> Result<T> {
         let now = self.now();
         let key = tables::session(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut session = self.require_session(id, update.load().await?, now).await?;
-            change(&mut session)?;
+            let outcome = change(&mut session)?;
             if update.write(&session, Some(session.expires_at)).await?.is_done() {
-                return Ok(());
+                return Ok(outcome);
             }
         }
     }
@@ -547,6 +609,11 @@ impl Quorum {
 
 /// Rate limit helpers.
 impl Quorum {
+    async fn check_code_limits(&self, id: &QuorumId, network: Network) -> Result<()> {
+        self.check_network_limit(&CODE_REQUEST_LIMIT, network).await?;
+        self.check_session_limit(&SESSION_CODE_LIMIT, &id.to_string()).await
+    }
+
     /// Applies a per-network rate limit. Fails with [`QuorumRefusal::TooManyRequests`] if it is exceeded.
     async fn check_network_limit(&self, limit: &Limit, network: Network) -> Result<()> {
         check_limit(self.backend.count_by_network(network, limit.name, &limit.window, self.now()).await?)

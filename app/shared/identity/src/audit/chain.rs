@@ -72,8 +72,10 @@ impl Class {
             | Action::FactorThrottled
             | Action::FactorVerified
             | Action::AdminRefused
+            | Action::QuorumApproved
             | Action::QuorumCodeShown
             | Action::QuorumDealt
+            | Action::QuorumDeclined
             | Action::QuorumRedealt
             | Action::QuorumRequested
             | Action::RefreshTokenReused

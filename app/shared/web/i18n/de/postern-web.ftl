@@ -30,7 +30,6 @@ layout-copy = Kopieren: { $name }
 layout-copied = Kopiert
 layout-not-copied = Nicht kopiert. Markieren Sie den Text.
 layout-created = Erstellt bei { $origin } am { $day }
-layout-task-needs = Sie brauchen { $what }
 layout-demo = Demo
 layout-demo-company = Beispielfirma
 layout-demo-text = Demo: Codes erscheinen im { $outbox } und im { $authenticator }. Es wird keine E-Mail gesendet.

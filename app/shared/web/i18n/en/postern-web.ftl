@@ -30,7 +30,6 @@ layout-copy = Copy: { $name }
 layout-copied = Copied
 layout-not-copied = Not copied. Select the text.
 layout-created = Created at { $origin } on { $day }
-layout-task-needs = You need { $what }
 layout-demo = Demo
 layout-demo-company = Sample company
 layout-demo-text = Demo: codes appear in the { $outbox } and the { $authenticator }. No email is sent.

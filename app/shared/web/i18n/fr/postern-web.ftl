@@ -30,7 +30,6 @@ layout-copy = Copier : { $name }
 layout-copied = Copié
 layout-not-copied = Non copié. Sélectionnez le texte.
 layout-created = Créé sur { $origin } le { $day }
-layout-task-needs = Il vous faut { $what }
 layout-demo = Démo
 layout-demo-company = Entreprise fictive
 layout-demo-text = Démo : les codes sont dans la { $outbox } et l’{ $authenticator }. Aucun e-mail n’est envoyé.

@@ -296,7 +296,7 @@ mod slow {
             }
             let inputs = [("key", crate::quorum::api::KEY), ("size", "3"), ("threshold", "2")];
             let split = stranger.post_form("/quorum/split", &inputs).await;
-            split.page(200, "Give out these shares now");
+            split.page(200, "Give each person their share");
             let share = split.texts("article code[role=group]")[0].trim().to_owned();
             let reason = "<b id=planted>";
             let created =

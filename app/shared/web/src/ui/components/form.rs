@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use postern_core::model::pasted_text::MAX_PASTED_CHARS;
 
-use super::icon::{Icon, IconName};
+use super::icon::{IconName, with_icon};
 use super::note::REFUSAL_ID;
 use super::text::with_addresses;
 use crate::ui::return_address::with_return_address;
@@ -93,10 +93,6 @@ pub fn ButtonLink(
     icon: Option<IconName>,
 ) -> impl IntoView {
     view! { <a class=kind.class() href=with_return_address(&href) aria-label=described>{with_icon(icon, label)}</a> }
-}
-
-fn with_icon(icon: Option<IconName>, label: String) -> AnyView {
-    (icon.map(|name| view! { <Icon name /> }), label).into_any()
 }
 
 /// Who is the first to validate a form.

@@ -159,3 +159,8 @@ pub fn Badge(
 ) -> impl IntoView {
     view! { <span class=tone.class("pill")>{text}</span> }
 }
+
+/// Renders a button's label, after its icon if it has one.
+pub(super) fn with_icon(icon: Option<IconName>, label: String) -> AnyView {
+    (icon.map(|name| view! { <Icon name /> }), label).into_any()
+}

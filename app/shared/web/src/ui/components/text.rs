@@ -3,6 +3,11 @@
 use leptos::prelude::*;
 use postern_identity::i18n::split_at_slot;
 
+use super::icon::{IconName, with_icon};
+
+/// The usual look of the buttons that copy, download and print.
+const SMALL_BUTTON: &str = "button outlined small";
+
 /// Renders `sentence` with `content` in place of `SLOT`.
 pub fn embed(sentence: &str, content: impl IntoView + 'static) -> AnyView {
     // Leptos renders an empty string as a space.
@@ -104,10 +109,16 @@ pub fn CopyButton(
     /// The status if the browser refuses to copy.
     #[prop(into)]
     not_copied: String,
+    /// The CSS classes of the button.
+    #[prop(default = SMALL_BUTTON)]
+    class: &'static str,
+    /// Stands before the label.
+    #[prop(optional)]
+    icon: Option<IconName>,
 ) -> impl IntoView {
     view! {
         <p class="copy" hidden=true data-copy=of data-copied=copied data-not-copied=not_copied>
-            <button type="button" class="button outlined small">{copy}</button>
+            <button type="button" class=class>{with_icon(icon, copy)}</button>
             <span class="copy-said" role="status"></span>
         </p>
     }
@@ -123,10 +134,16 @@ pub fn DownloadButton(
     file_name: String,
     /// The label of the button.
     label: String,
+    /// The CSS classes of the button.
+    #[prop(default = SMALL_BUTTON)]
+    class: &'static str,
+    /// Stands before the label.
+    #[prop(optional)]
+    icon: Option<IconName>,
 ) -> impl IntoView {
     view! {
         <p hidden=true data-download=file_name data-of=of>
-            <button type="button" class="button outlined small">{label}</button>
+            <button type="button" class=class>{with_icon(icon, label)}</button>
         </p>
     }
 }
@@ -136,10 +153,16 @@ pub fn DownloadButton(
 pub fn PrintButton(
     /// The label of the button.
     label: String,
+    /// The CSS classes of the button.
+    #[prop(default = SMALL_BUTTON)]
+    class: &'static str,
+    /// Stands before the label.
+    #[prop(optional)]
+    icon: Option<IconName>,
 ) -> impl IntoView {
     view! {
         <p hidden=true data-print="">
-            <button type="button" class="button outlined small">{label}</button>
+            <button type="button" class=class>{with_icon(icon, label)}</button>
         </p>
     }
 }

@@ -1,0 +1,127 @@
+// @ts-check
+/**
+ * Takes a share from a vault, or puts one there. Each use asks for the passkey or the vault's secret, and stores neither,
+ * so the vault does not stay unlocked. Import this module after `loadMarkup`.
+ */
+import { newUuid } from "../vault/identity.js";
+import { run } from "../vault/page/actions.js";
+import { expectVault } from "../vault/page/cards.js";
+import { closed, dialog, onPress, query } from "../vault/page/dom.js";
+import { offerPasskey } from "../vault/page/link.js";
+import { clearMessages, interpolate, notify } from "../vault/page/messages.js";
+import { showSecret } from "../vault/page/sheet.js";
+import { ask, secretFromPasskey } from "../vault/page/unlock.js";
+import { Server } from "../vault/server.js";
+import { Vault } from "../vault/vault.js";
+import { groupHashOf, read } from "./share.js";
+
+/** @typedef {import("../vault/otp.js").Share & { id: string }} VaultShare a share, with the id of its entry */
+
+/** How long the choice between shares stays open, in milliseconds. Whoever finds it open can use any of them. */
+const CHOICE_MS = 60_000;
+
+/** @param {string} secret */
+const open = (secret) => Vault.open(secret, new Server());
+
+/**
+ * Shows the dialog that unlocks a vault.
+ * @param {"use-share" | "keep-share"} purpose
+ * @returns {Promise<Vault | "create" | null>} `null` if the user has left the dialog
+ */
+async function askForVault(purpose) {
+  let vault = null;
+  const answer = await ask(purpose, async (secret) => (vault = await open(secret)));
+  if (answer === "create") return answer;
+  return answer === "unlocked" ? vault : null;
+}
+
+/**
+ * Unlocks a vault to take a share from it. Returns `null` if the user has left, or has been shown an error.
+ * @param {boolean} promptsForPasskey whether to ask for the passkey at once, rather than in a dialog
+ */
+export async function unlockForShare(promptsForPasskey) {
+  /** @type {unknown} */
+  let vault;
+  if (promptsForPasskey) {
+    await run(async () => {
+      vault = await open(await secretFromPasskey());
+      clearMessages();
+    });
+  } else vault = await askForVault("use-share");
+  return vault instanceof Vault ? vault : null;
+}
+
+/**
+ * Returns the shares in a vault that may be sent.
+ * @param {Vault} vault
+ * @param {string} [groupHash] excludes the shares of every other group, whatever their names are
+ * @returns {Promise<VaultShare[]>}
+ */
+export async function sharesOf(vault, groupHash) {
+  const matching = [];
+  for (const { id, item } of vault.entries) {
+    if (item?.type !== "share") continue;
+    const share = await read(item.secret);
+    if (share && (groupHash === undefined || (await groupHashOf(share)) === groupHash)) matching.push({ ...item, id });
+  }
+  return matching;
+}
+
+/**
+ * Returns the share to send, and asks the user if that is not clear. Returns `undefined` if they do not choose one.
+ * @param {VaultShare[]} shares
+ * @param {string} entryId the entry from which the user came, or an empty text
+ */
+export async function chooseShare(shares, entryId) {
+  const candidates = entryId === "" ? shares : shares.filter(({ id }) => id === entryId);
+  if (candidates.length === 1) return candidates[0]?.secret;
+
+  const modal = dialog("choose-share");
+  const buttons = shares.map(({ issuer, account, secret }, position) => {
+    const [prefix = "", index = ""] = secret.split("$");
+    const button = Object.assign(document.createElement("button"), { type: "button", className: "button outlined" });
+    const number = interpolate(modal.dataset.share ?? "", { index });
+    button.textContent = [issuer || prefix, account, number].filter(Boolean).join(" · ");
+    button.addEventListener("click", () => modal.close(String(position)));
+    return button;
+  });
+  const list = query(HTMLElement, "[data-choices]", modal);
+  list.replaceChildren(...buttons);
+  modal.showModal();
+
+  const timer = setTimeout(() => modal.close(), CHOICE_MS);
+  const answer = await closed(modal);
+  clearTimeout(timer);
+  list.replaceChildren();
+  return answer === "" ? undefined : shares[Number(answer)]?.secret;
+}
+
+/**
+ * Puts a share into a vault that the user unlocks or creates.
+ * @param {string} line the share
+ * @param {string} name whose share it is
+ * @param {() => void} onKept
+ */
+export async function keepShare(line, name, onKept) {
+  const issuer = (await read(line))?.purpose ?? "";
+  const store = async (/** @type {Vault} */ vault) => {
+    await vault.add([{ type: "share", issuer, account: name, secret: line }]);
+    expectVault(true);
+  };
+
+  const vault = await askForVault("keep-share");
+  if (vault === null) return;
+  if (vault === "create") {
+    const secret = newUuid();
+    if (!(await showSecret(secret, { onSaved: async () => store(await open(secret)) }))) return;
+    await offerPasskey(secret);
+    return onKept();
+  }
+
+  const finish = () => run(() => store(vault).then(onKept));
+  // An empty vault may be one whose secret has leaked and was replaced.
+  if (vault.isNew) notify("emptied", {}, { name: "use-anyway", then: finish });
+  else await finish();
+}
+
+onPress("cancel-choice", () => dialog("choose-share").close());
