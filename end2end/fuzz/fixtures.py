@@ -170,7 +170,7 @@ def passkey_assertion():
     return Fixture(cookies, body=key.get(call("POST", "/passkeys/authentication", cookies=cookies)["publicKey"]))
 
 
-@fixture("GET /security-keys/vault-ids", "PUT /security-keys/vault-ids")
+@fixture("GET /security-keys/vault-ids", "PUT /security-keys/vault-ids", "DELETE /security-keys/vault-ids")
 @functools.cache
 def account_key():
     key = Authenticator(ORIGIN)
