@@ -32,7 +32,7 @@ test(
   "search stays in view, and leaves the keys of buttons and dialogs alone",
   { tag: "@slow" },
   async ({ visitor: { vault, page } }) => {
-    const search = page.getByLabel("Search");
+    const search = page.getByRole("searchbox");
     await page.setViewportSize({ width: 390, height: 660 });
 
     await vault.rows
@@ -93,11 +93,11 @@ test(
     await page.keyboard.type("qqq\n");
     expect(await vault.message.count()).toBe(0);
 
-    await page.getByLabel("Search").fill("github work");
+    await page.getByRole("searchbox").fill("github work");
     await vault.clickButton(/^More actions/, vault.rows.first());
     await vault.clickButton("Move to trash");
     await vault.expectStatus("to the trash.");
-    await page.getByLabel("Search").fill("qqq");
+    await page.getByRole("searchbox").fill("qqq");
     await expect(page.getByRole("button", { name: "Undo" })).toBeVisible();
   },
 );

@@ -135,7 +135,7 @@ test(
     expect(await vault.rows.count()).toBeLessThan(200);
 
     await page.clock.setSystemTime(Date.now());
-    const search = page.getByLabel("Search");
+    const search = page.getByRole("searchbox");
     await search.pressSequentially("service 73");
     await expect(page.getByRole("heading", { name: "Found 20 of 1000" })).toBeVisible();
     const app = new TotpApp(SECRET);

@@ -172,7 +172,7 @@ test("closing a vault clears the search filter", { tag: "@slow" }, async ({ visi
   );
   await vault.expectStatus("Imported 2 entries.");
 
-  await page.getByLabel("Search").fill("nothing");
+  await page.getByRole("searchbox").fill("nothing");
   await expect(page.getByRole("heading", { name: "No entry matches your search" })).toBeVisible();
 
   await vault.lock();
