@@ -174,7 +174,8 @@ schemathesis.openapi.format("age-recipient", strategies.sampled_from(RECIPIENTS)
 schemathesis.openapi.format("quorum-share", strategies.sampled_from(SHARES))
 schemathesis.openapi.format("armored-age-file", strategies.sampled_from(fixtures.shares(2, 2, recipients=RECIPIENTS)))
 
-# The portal refuses `%` and `!` in the local part, because mail servers treat them as source routes.
+# The portal refuses `%` and `!` in the local part, because mail servers treat them as source routes. It also
+# refuses `=?`, which starts an encoded word (RFC 2047).
 ATOM = r"[A-Za-z0-9#$&'*+/=?^_`{|}~-]{1,20}"
 ADDRESS = rf"{ATOM}(\.{ATOM}){{0,2}}@([A-Za-z0-9]{{1,20}}\.){{1,3}}[A-Za-z]{{2,10}}"
-schemathesis.openapi.format("email", strategies.from_regex(ADDRESS, fullmatch=True))
+schemathesis.openapi.format("email", strategies.from_regex(ADDRESS, fullmatch=True).filter(lambda it: "=?" not in it))
