@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::components::{SCAN_SCRIPT, ScanButton, ScriptFailures, SiteInfo};
 use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
-use super::holder::{Holder, VaultAccess};
+use super::holder::VaultAccess;
 use super::shares::{Handout, SharesView};
 use crate::deal::{Deal, display_purpose};
 use crate::error::QuorumRefusal;
@@ -74,7 +74,7 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     let requester = current_participant().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {
         Ok(share_set) => {
-            let vault = Holder::for_page(paths::SPLIT).await?.vault;
+            let vault = VaultAccess::load().await?;
             SharesView::new(share_set, threshold, names, None).with_purpose(display_purpose(purpose)).reply(vault)
         }
         Err(error) => reply(&quorum, form, Some(FormError::from_use_case(error)?), None).await?,
@@ -84,7 +84,7 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
 async fn reply(quorum: &Quorum, form: DealForm, error: Option<FormError>, preview: Option<Preview>) -> UiResult {
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
     let max_size = quorum.max_shares();
-    let vault = Holder::for_page(paths::SPLIT).await?.vault;
+    let vault = VaultAccess::load().await?;
     let page = view! { <DealPage form error preview max_size vault site=SiteInfo::current() /> };
     let scripts = ["countdown.js", "copy.js", "save.js", SCAN_SCRIPT, "quorum/deal.js"];
     Ok(Reply::page(t!("quorum-task-split"), &scripts, page).status(status))

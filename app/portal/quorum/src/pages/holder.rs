@@ -5,6 +5,7 @@
 use postern_core::factor::passkey;
 use postern_core::model::{EmailAddress, QuorumId};
 use postern_core::rules::Availability;
+use postern_identity::sessions::SessionState;
 use postern_web::session::Creator;
 use postern_web::ui::path::{VAULT_DIALOGS, id_query};
 use postern_web::ui::prelude::*;
@@ -34,6 +35,18 @@ pub struct VaultAccess {
     pub has_passkey: bool,
 }
 
+impl VaultAccess {
+    /// Returns how the person on this page can reach a vault, or `None` if the portal has no vaults.
+    pub async fn load() -> UiResult<Option<Self>> {
+        Ok(Self::of(extract::<Creator>().await?.signed_in().await?.as_deref()))
+    }
+
+    fn of(account: Option<&SessionState>) -> Option<Self> {
+        let has_passkey = account.is_some_and(|state| state.enrolled().any(passkey::opens_vault));
+        (site().features().vault != Availability::Off).then_some(Self { has_passkey })
+    }
+}
+
 impl Holder {
     /// Identifies the person on `page`.
     pub async fn for_page(page: Page) -> UiResult<Self> {
@@ -47,8 +60,7 @@ impl Holder {
 
     async fn load(after_sign_in: Destination) -> UiResult<Self> {
         let state = extract::<Creator>().await?.signed_in().await?;
-        let has_passkey = state.as_ref().is_some_and(|state| state.enrolled().any(passkey::opens_vault));
-        let vault = (site().features().vault != Availability::Off).then_some(VaultAccess { has_passkey });
+        let vault = VaultAccess::of(state.as_deref());
 
         if let Some(state) = state {
             return Ok(Self { address: Participant::new(&state)?.address, sign_in_url: None, vault });
