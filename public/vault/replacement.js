@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Replaces the secret of a vault. The id and the key of each format come from the secret, so every entry has to move to a new
- * vault, in several requests, and the tab may be closed after any of them.
+ * Replaces the secret of a vault. The id and the key of each format come from the secret, so every entry has to move
+ * to a new vault, in several requests, and the tab may be closed after any of them.
  *
  * The first request therefore stores a marker in the new vault, which holds the old secret. Any page that unlocks the
  * new vault and finds the marker moves whatever has not been moved yet. So either the new secret unlocks nothing and the

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use super::error::QuorumRefusal;
 use super::participant::Participant;
 
-/// The maximum number of accounts that a request lists as having declined. Anybody who has its link can decline, so the list needs a
-/// limit.
+/// The maximum number of accounts that a request lists as having declined. Anybody who has its link can decline, so
+/// the list needs a limit.
 const MAX_NAMED_DECLINES: usize = 10;
 
 /// Who responded to a request, and when.

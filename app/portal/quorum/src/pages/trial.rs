@@ -1,5 +1,5 @@
-//! "Try it with a sample": a quorum session for a public test secret, in which one visitor plays every custodian. The shares
-//! are kept in a cookie, so the quorum service needs no special case for samples.
+//! "Try it with a sample": a quorum session for a public test secret, in which one visitor plays every custodian.
+//! The shares are kept in a cookie, so the quorum service needs no special case for samples.
 
 use std::time::Duration;
 
@@ -31,7 +31,7 @@ const AS_CUSTODIAN: (&str, &str) = ("with", "share");
 pub struct Trial(Vec<Secret<String>>);
 
 impl Trial {
-    /// Starts the "Try it with a sample" demo: splits a public test secret, and requests a TOTP code with the first share.
+    /// Starts the sample: splits a public test secret, and requests a TOTP code with the first share.
     pub async fn begin(
         quorum: &Quorum,
         network: Network,
@@ -59,7 +59,7 @@ impl Trial {
         reply.page_cookie(SHARES_COOKIE, &shares.join(SEPARATOR), &paths::session(id), LIFETIME)
     }
 
-    /// Reads the sample shares from the cookie. Returns `None` unless this browser started the session with the "Try it with a sample" button.
+    /// Reads the sample shares from the cookie. Returns `None` unless this browser started the session as a sample.
     pub fn load(progress: &Progress) -> Option<Self> {
         let parse = |text: &str| {
             let share = text.parse::<Share>().ok()?;
