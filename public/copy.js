@@ -25,7 +25,6 @@ async function copy(root) {
   try {
     await navigator.clipboard.writeText(getText(source));
     status.textContent = root.getAttribute("data-copied");
-    root.dispatchEvent(new Event("copied", { bubbles: true }));
   } catch {
     status.textContent = root.getAttribute("data-not-copied");
   }
