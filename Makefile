@@ -19,8 +19,8 @@ CARGO_TEST := cargo test --locked --workspace --no-fail-fast
 export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 # The crates that `make test` tests: the RFC vectors and the rules, and in postern-app the use cases of every feature.
 FAST_CRATES := postern-crypto postern-core postern-applications postern-testing postern-quorum postern-vault postern-directory postern-app
-# With the server's manifest, Cargo keeps the features of `cargo run`, and so compiles no library again.
-TEST_PACKAGES := cargo test --locked --no-fail-fast --manifest-path server/Cargo.toml
+# With workspace-hack, Cargo keeps the features of `cargo run`, and so compiles no library again.
+TEST_PACKAGES := cargo test --locked --no-fail-fast --package workspace-hack
 TEST_FAST_CRATES := $(TEST_PACKAGES) $(FAST_CRATES:%=--package %) --tests
 # Modules select the tier of a Rust test, so that the name of a test never does.
 SLOW := ::slow::
@@ -33,7 +33,7 @@ SYSTEM_RUNNER = $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest 
 SYSTEM_TESTS = cargo $(SYSTEM_RUNNER) --locked --workspace --no-fail-fast --test system -- $(SKIPPED:%=--skip %::)
 DEBUG_BINARY := POSTERN_BIN='$(TARGET)/debug/postern'
 # The small build is the one without the Cargo feature `organisation`.
-SMALL := --manifest-path server/Cargo.toml --no-default-features
+SMALL := --no-default-features
 SMALL_BINARY := $(TARGET)/debug/postern-small
 # The fuzzer runs while the system tests wait for failovers and timeouts.
 FUZZ_LOG := $(TARGET)/fuzz.log
@@ -105,6 +105,9 @@ test-extended: setup-test-slow build ## Repeats tests on Redis and with a random
 	$(call step,HTTP tests on Redis,$(CARGO_TEST) --tests -- $(REDIS_COPIES))
 	$(call step,state machine with a random seed,export PROPTEST_RNG_SEED=$$RANDOM$$RANDOM; echo "PROPTEST_RNG_SEED=$$PROPTEST_RNG_SEED"; \
 	$(TEST_FAST_CRATES) -- state_machine$(SLOW))
+	$(call step,install from git with other compiler flags,cd /; RUSTFLAGS=-Ctarget-cpu=native cargo install --locked --debug --force \
+	--git 'file://$(CURDIR)' --target-dir '$(TARGET)/from-git' --root '$(TARGET)/from-git'; \
+	cd '$(CURDIR)/end2end'; POSTERN_BIN='$(TARGET)/from-git/bin/postern' npx playwright test --project redis walkthrough/)
 	$(call step,accessibility sweep,cd end2end; $(DEBUG_BINARY) npm run --silent test:sweep)
 
 setup-%:
@@ -115,6 +118,7 @@ lint: setup-lint ## Checks formatting, the lints of clippy and ShellCheck, and t
 	$(call step,clippy,cargo clippy --locked --workspace --lib --bins --tests --bench '*' --examples -- -Dwarnings)
 	$(call step,clippy of the system tests,cargo clippy --locked --workspace --test system -- -Dwarnings)
 	$(call step,clippy of the small build,cargo clippy --locked $(SMALL) -- -Dwarnings)
+	$(call step,features of the libraries,.ci/features)
 	$(call step,shell scripts,.ci/shellcheck)
 	$(call step,types,cd end2end; npm run --silent lint)
 	$(call step,browser support,cd end2end/compat; npm run --silent lint)
@@ -167,7 +171,6 @@ USE_PROFILE := $(if $(PGO),CARGO_BUILD_RUSTFLAGS=-Cprofile-use=$(PGO_DIR)/poster
 
 release: $(if $(PGO),pgo-profile) ## Builds a Debian package, a tarball, an SBOM and checksums in target/package; PGO=1 optimises by a profile
 	$(call step,release binary,$(USE_PROFILE) $(BUILD_RELEASE))
-	$(call step,nothing from the tests,$(USE_PROFILE) deploy/package/check-features)
 	$(call step,size,echo "The binary has $$(wc -c <$(RELEASE)) bytes.")
 	$(call step,packages,deploy/package/build $(RELEASE) target/package)
 

@@ -1,0 +1,1 @@
+//! An empty placeholder. See Cargo.toml for what this package does.
