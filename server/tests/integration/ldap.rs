@@ -6,6 +6,7 @@ use std::time::Duration;
 use postern_config::{Config, ConfigSources};
 use postern_directory::{DirectoryReader as _, ReadErrorKind};
 use postern_organisation::ldap::{LdapReader, ReadLimits};
+use testkit::process::Process;
 use testkit::wait::within;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
@@ -19,16 +20,20 @@ const SHORT: Duration = Duration::from_millis(50);
 const NEVER: Duration = Duration::from_hours(1);
 const PATIENT: ReadLimits = ReadLimits { silence: NEVER, total: NEVER, entries: 10 };
 
-fn reader(address: SocketAddr, limits: ReadLimits) -> LdapReader {
-    let variables = [
+fn settings(url: &str) -> [(&str, &str); 6] {
+    [
         ("POSTERN_SMTP_URL", "smtp://127.0.0.1:9"),
         ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ("POSTERN_LDAP_URL", &format!("ldap://{address}")),
+        ("POSTERN_LDAP_URL", url),
         ("POSTERN_LDAP_BIND_DN", "cn=postern"),
         ("POSTERN_LDAP_BIND_PASSWORD", "password"),
         ("POSTERN_LDAP_BASE_DN", "o=a"),
-    ];
-    let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
+    ]
+}
+
+fn reader(address: SocketAddr, limits: ReadLimits) -> LdapReader {
+    let variables = settings(&format!("ldap://{address}")).map(|(name, value)| (name.to_owned(), value.to_owned()));
+    let variables = variables.into();
     let config = Config::load(&ConfigSources { variables, ..ConfigSources::default() });
     LdapReader::new(config.expect("a valid configuration").organisation.ldap.expect("a directory"), limits)
 }
@@ -89,6 +94,39 @@ async fn panic_of_the_parser_fails_only_the_read() {
     let empty_entry: &[u8] = b"\x30\x05\x02\x01\x02\x64\x00";
     for answers in [&[empty_message][..], &[empty_bind_response], &[BOUND, empty_entry]] {
         assert_eq!(failure(PATIENT, answers).await, ReadErrorKind::MalformedAnswer, "{answers:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deeply_nested_answer_fails_the_sync_and_the_portal_keeps_serving() {
+    let header = |inner: u32| [0x30, 0x84].into_iter().chain((6 * inner).to_be_bytes());
+    let nested: Vec<u8> = (0..100_000).rev().flat_map(header).collect();
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let url = format!("ldap://{}", listener.local_addr().expect("an address"));
+    let server = tokio::spawn(async move {
+        loop {
+            answer(&listener, &[&nested, &[]]).await;
+        }
+    });
+
+    let mut portal = Process::start(&settings(&url));
+    let output = portal.command(&["directory", "sync"]).output().expect("the binary is built");
+    let text = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("text")).concat();
+    assert!(!output.status.success() && text.contains("nested too deeply"), "{text}");
+    assert!(portal.command(&["health"]).output().expect("the binary is built").status.success());
+
+    portal.stop();
+    server.abort();
+}
+
+#[tokio::test]
+async fn answer_that_could_exhaust_the_memory_or_never_end_is_refused() {
+    let four_gibibytes: &[u8] = b"\x30\x84\xff\xff\xff\xff";
+    let longer_than_its_parent: &[u8] = b"\x30\x02\x04\x7f";
+    let two_million_values = [&b"\x30\x83\x40\x00\x00"[..], &b"\x04\x00".repeat(1 << 21)].concat();
+    let web_server: &[u8] = b"HTTP/1.1 400 Bad Request\r\n\r\n";
+    for answer in [four_gibibytes, longer_than_its_parent, &two_million_values, web_server] {
+        assert_eq!(failure(PATIENT, &[answer]).await, ReadErrorKind::MalformedAnswer, "{:?}", &answer[..4]);
     }
 }
 

@@ -13,7 +13,7 @@ use postern_platform::tls_client::Trust;
 use rustls::ClientConfig;
 use rustls::client::Resumption;
 use toml::de::DeValue;
-use url::{Host, Url};
+use url::Url;
 
 use super::distinguished_name::Dn;
 use crate::mail::is_loopback_host;
@@ -236,13 +236,7 @@ fn parse_url(text: &str) -> ParseResult<Url> {
         let has_more = !matches!(url.path(), "" | "/") || url.query().is_some() || url.fragment().is_some();
         matches!(url.scheme(), "ldap" | "ldaps") && url.has_host() && !has_credentials && !has_more
     });
-    let url = url.ok_or("expected ldaps://host or ldaps://host:port, without credentials or a DN")?;
-    // The crate ldap3 passes an IPv6 address to rustls with its brackets, which rustls cannot match against a
-    // certificate.
-    if has_tls(&url) && matches!(url.host(), Some(Host::Ipv6(_))) {
-        return Err("a certificate cannot be checked against an IPv6 address; use a host name".to_owned());
-    }
-    Ok(url)
+    url.ok_or_else(|| "expected ldaps://host or ldaps://host:port, without credentials or a DN".to_owned())
 }
 
 fn parse_dn(text: &str) -> ParseResult<String> {

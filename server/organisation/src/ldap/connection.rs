@@ -1,17 +1,21 @@
 //! A connection to an LDAP server. Referrals are never followed, because that would send the password to another host.
 
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::sync::Arc;
 
+use futures::future::{BoxFuture, FutureExt as _};
 use ldap3::adapters::PagedResults;
 use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, Scope, SearchResult, StdStream};
 use postern_config::organisation::LdapSettings;
 use postern_directory::{ReadError, ReadErrorKind};
 use postern_platform::{happy_eyeballs, tls_error};
+use tokio::net::UnixStream;
 use tokio::time::timeout;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::rustls::pki_types::ServerName;
 
-use super::ReadLimits;
 use super::attributes::Attributes;
+use super::{ReadLimits, relay};
 
 /// The number of entries per page of a search. It is within the default limits of OpenLDAP (500) and Active Directory
 /// (1,000).
@@ -29,6 +33,9 @@ const NO_SUCH_OBJECT: u32 = 32;
 const INVALID_DN_SYNTAX: u32 = 34;
 const INVALID_CREDENTIALS: u32 = 49;
 
+/// Moves the messages of a connection until it is closed. Fails if the server has sent a message that is refused.
+type Driver = BoxFuture<'static, Result<(), ReadError>>;
+
 pub(super) struct Connection {
     ldap: Ldap,
     limits: ReadLimits,
@@ -37,7 +44,7 @@ pub(super) struct Connection {
 impl Connection {
     /// Connects to the LDAP server, and returns the connection together with its driver. The caller must keep polling
     /// the driver, or requests get no response.
-    pub async fn open(settings: &LdapSettings, limits: ReadLimits) -> Result<(LdapConnAsync, Self), ReadError> {
+    pub async fn open(settings: &LdapSettings, limits: ReadLimits) -> Result<(Driver, Self), ReadError> {
         let opened = timeout(limits.silence, connect(settings)).await.map_err(LdapError::from).flatten();
         let (driver, ldap) = opened.map_err(|error| connection_failure(&error))?;
         Ok((driver, Self { ldap, limits }))
@@ -113,16 +120,24 @@ impl Connection {
     }
 }
 
-async fn connect(LdapSettings { url, tls, .. }: &LdapSettings) -> Result<(LdapConnAsync, Ldap), LdapError> {
+async fn connect(LdapSettings { url, tls, .. }: &LdapSettings) -> Result<(Driver, Ldap), LdapError> {
     let host = url.host_str().unwrap_or_default();
     let port = url.port().unwrap_or(if url.scheme() == "ldaps" { 636 } else { 389 });
     let stream = happy_eyeballs::connect(format!("{host}:{port}")).await?;
 
-    let mut options = LdapConnSettings::new().set_std_stream(StdStream::Tcp(stream.into_std()?));
-    if let Some(tls) = tls {
-        options = options.set_config(Arc::clone(tls));
-    }
-    LdapConnAsync::from_url_with_settings(options, url).await
+    let (relay_end, client_end) = UnixStream::pair()?;
+    let relay = match tls {
+        Some(tls) => {
+            let name = ServerName::try_from(host.trim_matches(['[', ']']).to_owned()).map_err(io::Error::other)?;
+            relay::run(TlsConnector::from(Arc::clone(tls)).connect(name, stream).await?, relay_end).boxed()
+        }
+        None => relay::run(stream, relay_end).boxed(),
+    };
+
+    let options = LdapConnSettings::new().set_std_stream(StdStream::Unix(client_end.into_std()?));
+    let (client, ldap) = LdapConnAsync::with_settings(options, "ldapi:///").await?;
+    // Ignore the result of `drive`, because a failure also fails the request that is in progress.
+    Ok((async move { tokio::join!(relay, client.drive()).0 }.boxed(), ldap))
 }
 
 /// Converts the error of a failed connection. A hang-up is reported separately, because a server that requires a client

@@ -3,13 +3,12 @@
 //! | file | contents |
 //! |---|---|
 //! | `connection` | connecting, binding, and searches that are complete or fail |
+//! | `relay` | the limits on the size and nesting of the server's messages |
 //! | `attributes` | the values of one entry |
 //! | `people` | the people that were read, by DN |
 //! | `openldap`, `active_directory` | what the attributes mean, and who is in a group |
 //!
-//! The `ldap3` crate trusts the server. A malformed response makes it panic, which fails only the current read. Deeply
-//! nested sequences, however, overflow its stack and abort the process. Postern therefore does not offer StartTLS, with
-//! which `ldap3` would parse responses before the server's certificate has been checked.
+//! The `ldap3` crate trusts the server. A malformed response makes it panic, which fails only the current read.
 //!
 //! This module implements the `DirectoryReader` trait of `postern-directory`. It has no access to accounts or to the
 //! store.
@@ -22,6 +21,7 @@ mod attributes;
 mod connection;
 mod openldap;
 mod people;
+mod relay;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -88,8 +88,8 @@ async fn read(settings: Arc<LdapSettings>, limits: ReadLimits) -> Result<Vec<Ent
     // The driver moves messages from the socket to an unbounded queue, and ends when the connection is dropped.
     // `unconstrained` exempts the reader from tokio's cooperative scheduling, so the reader empties the queue before
     // the driver reads more, and the queue stays small.
-    let (_, entries) = tokio::join!(driver.drive(), unconstrained(read_entries(connection, &settings)));
-    entries
+    let (driven, entries) = tokio::join!(driver, unconstrained(read_entries(connection, &settings)));
+    driven.and(entries)
 }
 
 async fn read_entries(connection: Connection, settings: &LdapSettings) -> Result<Vec<Entry>, ReadError> {

@@ -95,7 +95,6 @@ fn invalid_value_is_reported_with_its_setting() {
         ("url", "https://ldap.example.org"),
         ("url", "ldaps://postern:hunter2@ldap.example.org"),
         ("url", "ldaps://ldap.example.org/dc=example,dc=org"),
-        ("url", "ldaps://[2001:db8::1]"),
         ("bind_dn", "postern"),
         ("bind_password", " "),
         ("ca_file", "/nonexistent.pem"),
