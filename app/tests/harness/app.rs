@@ -167,7 +167,8 @@ impl TestApp {
     pub async fn emails(&self) -> Vec<Email> {
         let until = self.now() + Duration::from_mins(1);
         let now = self.now();
-        for lane in [Lane::Urgent, Lane::Notification, Lane::Service, Lane::Invitation] {
+        let sent = [Lane::Urgent, Lane::Notification, Lane::Service, Lane::Invitation];
+        for &lane in if self.portal.emails.holds_emails() { &[Lane::Held][..] } else { &sent } {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
                 let email = self.portal.emails.open_job(&job).await.expect("a readable email");
                 // Drops expired emails, as the worker does.

@@ -52,6 +52,9 @@ const LAST_ATTEMPT_MARGIN: Duration = Duration::from_secs(10);
 const WORKERS: [(Lane, usize); 4] =
     [(Lane::Urgent, 32), (Lane::Notification, 6), (Lane::Service, 8), (Lane::Invitation, 3)];
 
+/// The lane and the number of workers of an instance that holds its emails.
+const HOLDING_WORKERS: [(Lane, usize); 1] = [(Lane::Held, 6)];
+
 /// At start-up and during an outage, only one attempt to reach the mail server should run at a time. An attempt can
 /// hang for minutes, however, so the next one starts anyway after this time.
 const MAX_WAIT_FOR_ATTEMPT: Duration = Duration::from_secs(10);
@@ -105,7 +108,7 @@ impl QueueOptions {
     /// Returns the exponential backoff delay for the job's next attempt.
     fn retry_after(&self, job: &LeasedJob) -> Duration {
         let max = match job.id.lane {
-            Lane::Urgent | Lane::Service => self.max_backoff,
+            Lane::Urgent | Lane::Service | Lane::Held => self.max_backoff,
             Lane::Notification | Lane::Invitation | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
         };
         let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
@@ -218,7 +221,8 @@ impl Queue {
     /// Unfinished emails are sent again after their leases have expired.
     pub fn run(self, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
         Box::pin(async move {
-            let lanes = WORKERS.map(|(lane, count)| (lane, Arc::new(Semaphore::new(count))));
+            let lanes: Vec<_> =
+                self.workers().iter().map(|&(lane, count)| (lane, Arc::new(Semaphore::new(count)))).collect();
             let mut attempts = Attempts::default();
             let log_limit = RateLimit::default();
 
@@ -259,6 +263,16 @@ impl Queue {
                 tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
             }
         })
+    }
+
+    /// Returns the lanes from which this instance takes emails, with their number of workers.
+    fn workers(&self) -> &'static [(Lane, usize)] {
+        if self.source.holds_emails() { &HOLDING_WORKERS } else { &WORKERS }
+    }
+
+    /// Returns whether an email in `lane` is waiting for this instance.
+    fn has_backlog(&self, lane: Lane) -> bool {
+        self.due.contains(lane) && self.workers().iter().any(|(own, _)| *own == lane)
     }
 
     /// Starts to deliver one due email, if its lane has a free worker and does not have to wait.
@@ -385,8 +399,8 @@ impl Queue {
         let has_waiting_codes = self.service_codes.lock().has_waiting();
 
         self.health.update(|state| {
-            state.portal_codes.update(self.due.contains(Lane::Urgent), now);
-            state.service_codes.update(has_waiting_codes || self.due.contains(Lane::Service), now);
+            state.portal_codes.update(self.has_backlog(Lane::Urgent), now);
+            state.service_codes.update(has_waiting_codes || self.has_backlog(Lane::Service), now);
             state.record_last_sent(sent_at);
             state.confirm_lasting_failure(now);
             self.source.set_outage(state.refuses_services(sent_at, now));

@@ -21,6 +21,11 @@ pub trait EmailSource: Send + Sync + 'static {
     /// Fails if the job is corrupt or rate-limited.
     async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError>;
 
+    /// Returns whether this instance holds its emails instead of sending them (`mail.hold`).
+    fn holds_emails(&self) -> bool {
+        false
+    }
+
     /// Returns the account that an email goes to, or `None` if the address belongs to no account and may therefore be
     /// invented.
     async fn recipient_account(&self, email: &Email) -> Option<UserId>;
@@ -86,6 +91,10 @@ impl EmailSource for QueuedEmails {
             return Err(OpenEmailError::RateLimited(until));
         }
         Ok(email)
+    }
+
+    fn holds_emails(&self) -> bool {
+        self.emails.holds_emails()
     }
 
     async fn recipient_account(&self, email: &Email) -> Option<UserId> {

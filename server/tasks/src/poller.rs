@@ -69,7 +69,9 @@ impl Poller {
     fn wake(&self, lanes: impl IntoIterator<Item = Lane>, has_pending_events: bool) {
         for lane in lanes {
             match lane {
-                Lane::Urgent | Lane::Notification | Lane::Invitation | Lane::Service => (self.on_email_due)(lane),
+                Lane::Urgent | Lane::Notification | Lane::Invitation | Lane::Service | Lane::Held => {
+                    (self.on_email_due)(lane);
+                }
                 Lane::Logout => (self.on_logout_due)(),
                 Lane::FollowUp => self.editor.wake_for_follow_up(),
             }

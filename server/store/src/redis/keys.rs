@@ -4,6 +4,7 @@
 //! - `postern:{identity}/~slot:kind:name` for all other values,
 //! - `postern:{identity}:queue:name` for the job queue,
 //! - `postern:{identity}:commits` for the commit counter,
+//! - `postern:{identity}:journal` and `postern:{identity}:journal-commits` for the journal,
 //! - `postern:{identity}:reservation` and `postern:{identity}:reservation-queue` while transactions contend.
 //!
 //! `{identity}` is a literal hash tag, which puts all these keys on the same primary of a Redis Cluster. This makes
@@ -15,7 +16,7 @@ use std::sync::Arc;
 
 use fred::util::redis_keyslot;
 use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
-use postern_core::port::{Key, Lane};
+use postern_core::port::{Key, Lane, checkpoints_key};
 use strum::{EnumIter, IntoEnumIterator as _};
 
 const HASH_TAG: &str = "{identity}";
@@ -100,6 +101,18 @@ impl KeyNames {
         format!("{}{HASH_TAG}:commits", self.prefix)
     }
 
+    /// Returns the journal's hash, its list and the log of checkpoints (see `scripts/journal_state.lua`).
+    pub(super) fn journal(&self) -> [String; 3] {
+        let hash = format!("{}{HASH_TAG}:journal", self.prefix);
+        let list = format!("{hash}-commits");
+        [hash, list, self.name(Kind::Log, &checkpoints_key())]
+    }
+
+    /// Returns how the name of every [unbacked](Key::is_unbacked) value begins.
+    pub(super) fn unbacked(&self) -> String {
+        format!("{}{HASH_TAG}/~{}", self.prefix, utf8_percent_encode(&Key::unbacked_slot(""), RESERVED_IN_SLOT))
+    }
+
     /// Returns the key that lists the reserved records.
     pub(super) fn reservation(&self) -> String {
         format!("{}{HASH_TAG}:reservation", self.prefix)
@@ -136,6 +149,7 @@ impl KeyNames {
             Lane::FollowUp => self.queue("due-follow-up"),
             Lane::Invitation => self.queue("due-mass"),
             Lane::Service => self.queue("due-service"),
+            Lane::Held => self.queue("due-held"),
         }
     }
 }

@@ -86,7 +86,7 @@ async fn held_invitation_is_in_no_backup_or_journal() {
 #[tokio::test(flavor = "multi_thread")]
 async fn held_email_is_not_sent_once_there_is_a_mail_server() {
     let mut postern = holding(Postern::embedded().await);
-    assert!(succeed(&postern, &["accounts", "invite", ADA]).contains("/invitation?ticket="));
+    assert!(succeed(&postern, &["accounts", "invite", ADA]).contains("/invitation#ticket="));
 
     let mail = SmtpServer::start().await;
     postern.process.set("POSTERN_MAIL_HOLD", "false");
@@ -100,6 +100,39 @@ async fn held_email_is_not_sent_once_there_is_a_mail_server() {
     postern.process.stop();
     let recipients: Vec<_> = mail.wait_for(1).await.into_iter().flat_map(|email| email.to).collect();
     assert_eq!(recipients, ["bob@example.org"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn instance_leaves_the_emails_that_were_queued_in_the_other_mode() {
+    let mail = SmtpServer::start().await;
+    let set_mode = |postern: &mut Postern, holds: bool| {
+        postern.process.set("POSTERN_MAIL_HOLD", &holds.to_string());
+        postern.process.set("POSTERN_SMTP_URL", &if holds { String::new() } else { mail.url() });
+    };
+
+    for first_holds in [true, false] {
+        for postern in [Postern::without_store(), Postern::redis()] {
+            let mut postern = holding(postern).running();
+            postern.process.stop();
+            postern.process.set("POSTERN_MAIL_FROM", "mfa@example.org");
+            // The email for the second instance is the older one, so the first instance would take it first.
+            for (holds, to) in [(!first_holds, "bob@second.example"), (first_holds, "eve@first.example")] {
+                set_mode(&mut postern, holds);
+                succeed(&postern, &["accounts", "invite", to]);
+            }
+
+            for (holds, domain) in [(first_holds, "@first.example"), (!first_holds, "@second.example")] {
+                set_mode(&mut postern, holds);
+                postern.process.start_again();
+                let line = postern.process.wait_for_line("email delivered");
+                assert!(line.contains(domain), "{line}");
+                postern.process.stop();
+            }
+        }
+    }
+
+    let recipients: Vec<_> = mail.wait_for(4).await.into_iter().flat_map(|email| email.to).collect();
+    assert_eq!(recipients, ["bob@second.example", "bob@second.example", "eve@first.example", "eve@first.example"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

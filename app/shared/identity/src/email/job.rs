@@ -24,7 +24,7 @@ pub(crate) enum EmailJob {
         as_of: Timestamp,
         restored_at: Timestamp,
     },
-    /// A job that was queued while the portal had no mail server. It is never sent, even if a mail server is configured
-    /// later, because nobody has verified its recipient's address.
+    /// A held email that an earlier release put into an ordinary lane. It is never sent, because nobody has verified
+    /// its recipient's address.
     Held(Box<Self>),
 }

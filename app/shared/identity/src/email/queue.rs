@@ -209,6 +209,11 @@ impl EmailQueue {
         Ok(())
     }
 
+    /// Returns whether this instance holds its emails instead of sending them (`mail.hold`).
+    pub fn holds_emails(&self) -> bool {
+        self.backend.settings.holds_emails
+    }
+
     /// Returns whether this process's mail worker has been unable to deliver emails for at least a minute.
     pub fn has_outage(&self) -> bool {
         self.has_outage.load(Ordering::Relaxed)
@@ -293,7 +298,7 @@ impl EmailQueue {
     }
 
     fn job(&self, lane: Lane, job: EmailJob, due: Timestamp, expires_at: Timestamp) -> Result<NewJob, InternalError> {
-        let job = if self.backend.settings.holds_emails { EmailJob::Held(Box::new(job)) } else { job };
+        let lane = if self.holds_emails() { Lane::Held } else { lane };
         let value = self.backend.records.seal(&tables::job(), &job)?;
         Ok(NewJob { lane, value, due, expires_at: expires_at + EXPIRY_GRACE })
     }
@@ -307,12 +312,7 @@ impl EmailQueue {
     ///
     /// Fails if the job cannot be decrypted.
     pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Email>, InternalError> {
-        let (content, is_held) = match self.backend.records.open(&tables::job(), &job.value)? {
-            EmailJob::Held(content) if self.backend.settings.holds_emails => (*content, true),
-            content => (content, false),
-        };
-
-        match content {
+        match self.backend.records.open(&tables::job(), &job.value)? {
             EmailJob::Held(_) => Ok(None),
             EmailJob::Notification(notification) if job.lease_count == 1 => {
                 self.send_now_or_add_to_digest(notification).await
@@ -324,7 +324,7 @@ impl EmailQueue {
                 Ok(Some(email))
             }
             EmailJob::Digest { to, period_end } => {
-                let key = tables::digest(&self.backend.lookup, &to, period_end, is_held);
+                let key = tables::digest(&self.backend.lookup, &to, period_end, job.id.lane == Lane::Held);
                 let digest = self.backend.get(&key).await?;
                 Ok(digest.map(|digest| digest.render(self.sender(), period_end)))
             }

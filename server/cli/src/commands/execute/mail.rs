@@ -50,7 +50,7 @@ pub async fn invitation_output(
     let emails = read(admin, to).await?;
     let newest = emails.iter().rfind(|email| email.kind == EmailKind::Invitation);
     // Take the last match. The inviter's personal note comes before the real link, and could contain a fake link.
-    let prefix = format!("{}{INVITATION}?", backend.origin());
+    let prefix = format!("{}{INVITATION}#", backend.origin());
     let link = newest.and_then(|email| email.text.expose().split_whitespace().rfind(|word| word.starts_with(&prefix)));
 
     if let Some(link) = link.map(sanitize) {

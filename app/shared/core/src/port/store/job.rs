@@ -26,6 +26,9 @@ pub enum Lane {
     Invitation,
     /// The email codes that services send to their own users.
     Service,
+    /// All emails of an instance that has no mail server (`mail.hold`). Such an instance uses no other lane for emails,
+    /// and an instance with a mail server never uses this one, so neither takes the other's emails.
+    Held,
 }
 
 /// A job to be queued.
