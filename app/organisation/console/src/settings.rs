@@ -183,10 +183,11 @@ fn sign_in(settings: &Settings) -> Vec<Row> {
 fn history(settings: &Settings) -> Vec<Row> {
     const MIB: u64 = 1 << 20;
     let size = match settings.audit_max_bytes {
-        bytes if bytes.is_multiple_of(MIB) => {
+        None => t!("console-settings-history", "automatic"),
+        Some(bytes) if bytes.is_multiple_of(MIB) => {
             t!("console-settings-history", "mebibytes", count = i18n::number(bytes / MIB))
         }
-        bytes => t!("console-settings-history", "bytes", count = i18n::number(bytes)),
+        Some(bytes) => t!("console-settings-history", "bytes", count = i18n::number(bytes)),
     };
     vec![
         (

@@ -97,7 +97,7 @@ async fn restored(app: &TestApp, backup: &Backup) -> TestApp {
 
 /// Returns settings under which the log holds about 500 events of [`new_events`].
 fn small_log() -> Settings {
-    Settings { audit_max_bytes: 64 << 10, ..Settings::default() }
+    Settings { audit_max_bytes: Some(64 << 10), ..Settings::default() }
 }
 
 #[tokio::test]

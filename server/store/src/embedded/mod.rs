@@ -46,6 +46,10 @@ const SWEEP_BATCH: usize = 250;
 /// The number of free bytes that the disk needs for the store to be healthy. The file grows in large steps.
 const MIN_FREE_BYTES: u64 = 16 << 20;
 
+/// The audit log may take one part in this many of the space that the store has. The rest is needed because the file is
+/// up to three times as large as its contents, and because each backup is a full copy.
+const AUDIT_LOG_DIVISOR: u64 = 5;
+
 /// A store in the file `postern.redb`, which only one process can open at a time.
 pub struct EmbeddedStore {
     // Drop order matters: the writer thread must exit before the file is closed.
@@ -404,6 +408,14 @@ impl Store for EmbeddedStore {
 
     /// Checks the store's health. After a failed write, also reopens the database and tries a write, so a server must
     /// call this regularly in order to recover from a full disk.
+    async fn room_for_audit_log(&self) -> Result<u64> {
+        // Count the file itself as room, so that the answer does not shrink as the log grows. A failure must not count
+        // as a small disk, because events would then be dropped.
+        let room = std::fs::File::open(&self.file.path)
+            .and_then(|file| Ok(postern_platform::files::free_space(&file)? + file.metadata()?.len()));
+        Ok(room.map_err(|error| StoreError::Unavailable(error.to_string()))? / AUDIT_LOG_DIVISOR)
+    }
+
     async fn ping(&self) -> Result<()> {
         if let Some(reason) = self.fatal_error() {
             return Err(unavailable(reason));
@@ -532,6 +544,7 @@ mod tests {
     fn lanes_keep_the_numbers_under_which_jobs_are_stored() {
         let lanes = [Lane::Urgent, Lane::Notification, Lane::Logout, Lane::FollowUp, Lane::Invitation, Lane::Service];
         assert_eq!(lanes.map(|lane| lane as u8), [0, 1, 2, 3, 4, 5]);
+        assert_eq!(Lane::Held as u8, 6);
     }
 
     #[test]

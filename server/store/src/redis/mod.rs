@@ -10,12 +10,14 @@ mod connections;
 mod dns;
 mod errors;
 mod fence;
+mod journal;
 mod key_scan;
 mod keys;
 mod node;
 mod poll;
 mod pool;
 mod primaries;
+mod replicas;
 mod replication;
 mod reservation;
 mod rollback;
@@ -27,6 +29,7 @@ mod sentinels;
 mod sessions;
 mod settings;
 mod shard;
+mod snapshot;
 mod standalone;
 mod tls;
 mod wait_queue;
@@ -41,21 +44,25 @@ use fred::types::Expiration;
 use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
-    NewJob, Order, Reservation, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
+    Commit, Content, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry,
+    MAX_POSTPONEMENT, NewJob, Order, Reservation, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window,
+    Write, WriteOutcome, checkpoints_key,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
+use tokio::sync::watch;
 
 use self::client::Client;
 use self::codec::{arg, time_arg};
 use self::errors::{describe, is_permanent, to_store_error};
 use self::fence::Fence;
+pub use self::journal::{JournalFeed, JournalPage, JournaledCommit};
 use self::keys::{KeyNames, Kind};
 use self::node::NodeInfo;
 pub use self::poll::Poll;
 use self::pool::RETRY_INTERVAL;
 use self::primaries::{Ack, Primaries, batched};
+use self::replicas::Replicas;
 pub use self::replication::Reads;
 use self::rollback::Bookmark;
 pub use self::rollback::Rollback;
@@ -63,6 +70,7 @@ use self::router::Router;
 use self::scan::RedisScan;
 pub use self::sessions::RedisSessionRecords;
 pub use self::settings::RedisSettings;
+use self::snapshot::Snapshot;
 pub use self::tls::without_tls;
 use super::error::{OpenError, Result, report_quarantined_job, unavailable};
 use super::reservations::ReservationQueue;
@@ -80,6 +88,8 @@ pub struct RedisStore {
     names: KeyNames,
     fence: Arc<OnceLock<Fence>>,
     bookmark: Arc<Bookmark>,
+    /// The count of journaled commits that the last poll has seen.
+    polled_journal_count: watch::Sender<u64>,
     settled_time: SettledTime,
     reservations: ReservationQueue,
 }
@@ -105,8 +115,8 @@ impl RedisStore {
         let router = Box::pin(connect_with_retry(&config, settings.start_wait)).await;
         let router = router.map_err(|error| unusable(format!("{servers} (redis.url): {}", describe(&error))))?;
 
-        let primaries =
-            Primaries { router, names: KeyNames::new(&settings.prefix), wait_replicas: settings.wait_replicas };
+        let replicas = Arc::new(Replicas::new(settings.wait_replicas));
+        let primaries = Primaries { router, names: KeyNames::new(&settings.prefix), replicas };
         primaries
             .nodes()
             .await
@@ -123,6 +133,7 @@ impl RedisStore {
             primaries,
             fence: Arc::default(),
             bookmark: Arc::new(bookmark),
+            polled_journal_count: watch::Sender::default(),
             settled_time: SettledTime::default(),
             reservations: ReservationQueue::default(),
         }
@@ -131,8 +142,8 @@ impl RedisStore {
     /// Applies a commit that has no records, without waiting for replicas.
     async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
         let (keys, args) = commit::encode(&self.names, &commit, Revision(0), None, self.time_bounds(now));
-        let (keys, args) = self.fenced(keys, args);
-        self.primaries.run::<i64>(&scripts::COMMIT, keys, args).await.map(drop)
+        let call = self.fenced(keys, args);
+        self.run_journaled::<i64>(&scripts::COMMIT, call, commit.durability, Ack::Primary).await.map(drop)
     }
 
     /// Returns up to `limit` positions of an index that come after `after`.
@@ -152,7 +163,8 @@ impl RedisStore {
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
         let (kind, bytes, expires_at) = match content {
             Content::Record(record, expires_at) if key.index_position().is_some() => {
-                return self.put(key, record.value, expires_at, now).await;
+                let write = Write::new(key, Expect::Anything, record.value, expires_at);
+                return self.commit(Commit::deferred(write), now).await.map(WriteOutcome::ignore_conflict);
             }
             Content::Record(record, expires_at) => {
                 (Kind::Record, codec::encode_record(Revision(random()?), expires_at, &record.value), expires_at)
@@ -163,7 +175,14 @@ impl RedisStore {
             Content::Sum(sum) => (Kind::Tally, arg(sum), None),
             Content::Log(entries, expires_at) => {
                 for value in entries.into_iter().rev() {
-                    self.append(LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at }, now).await?;
+                    let entries = vec![LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at }];
+                    let commit = Commit { entries, durability: Durability::Deferred, ..Commit::default() };
+                    self.commit_on_primary(commit, now).await?;
+                }
+                // Imports stay out of the journal, so its files must not seem to continue in the restored store. A
+                // restore imports the checkpoints last.
+                if key == checkpoints_key() {
+                    self.begin_lineage().await?;
                 }
                 return Ok(());
             }
@@ -258,25 +277,25 @@ impl Store for RedisStore {
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
         commit.validate()?;
         let revision = Revision(random()?);
-        let bookmark = rollback::is_counted(&commit).then_some(&*self.bookmark);
+        let bookmark = self.bookmark.counts(&commit).then_some(&*self.bookmark);
         let (keys, args) = commit::encode(&self.names, &commit, revision, bookmark, self.time_bounds(now));
-        let (keys, args) = self.fenced(keys, args);
+        let call = self.fenced(keys, args);
 
         let ack = Ack::from(commit.durability);
-        let try_commit = || self.primaries.eval::<i64>(&scripts::COMMIT, &keys, &args, ack);
-        let mut reply = try_commit().await.map_err(to_store_error)?;
+        let try_commit = || self.run_journaled::<i64>(&scripts::COMMIT, call.clone(), commit.durability, ack);
+        let mut reply = try_commit().await?;
         while reply == RESERVED {
             // The commit was blocked, so queue for a reservation of no keys, and retry while holding it. Only one
             // reservation exists at a time, so nothing can block the commit then.
             let _turn = self.reserve(Vec::new()).await?;
-            reply = try_commit().await.map_err(to_store_error)?;
+            reply = try_commit().await?;
         }
 
         let number = u64::try_from(reply).map_err(|_| unexpected_reply())?;
         // Count the commit as confirmed only if it waited for the replicas. A failover is allowed to lose a deferred
         // commit, and that must not be reported as a rollback.
         if let (Some(bookmark), Ack::Replicas) = (bookmark, ack) {
-            bookmark.confirm(number);
+            bookmark.confirm_commit(&commit, number, revision);
         }
         Ok(if number > 0 { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
@@ -292,8 +311,8 @@ impl Store for RedisStore {
             keys.push(self.names.index(key.slot(), index));
             args.push(arg(position));
         }
-        let (keys, args) = self.fenced(keys, args);
-        match self.primaries.eval::<i64>(&scripts::DELETE, &keys, &args, Ack::Replicas).await.map_err(to_store_error)? {
+        let call = self.fenced(keys, args);
+        match self.run_journaled::<i64>(&scripts::DELETE, call, Durability::Immediate, Ack::Replicas).await? {
             0 => Ok(WriteOutcome::Conflict),
             1 => Ok(WriteOutcome::Done(())),
             _ => Err(unexpected_reply()),
@@ -301,9 +320,8 @@ impl Store for RedisStore {
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
-        let key = &self.names.name(Kind::Record, key);
-        let removed = self.primaries.send(key, Ack::Replicas, |client| async move { client.getdel(key).await }).await;
-        let removed: Option<Vec<u8>> = removed.map_err(to_store_error)?;
+        let call = (vec![self.names.name(Kind::Record, key)], Vec::new());
+        let removed = self.run_journaled(&scripts::TAKE, call, Durability::Immediate, Ack::Replicas).await?;
         Ok(codec::decode_record(removed, now)?.map(|record| record.value))
     }
 
@@ -402,8 +420,9 @@ impl Store for RedisStore {
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
         let mut args = vec![arg(before.len())];
         args.extend(before.iter().chain(after).map(|entry| codec::bytes(&[entry])));
-        let (keys, args) = self.fenced(vec![self.names.name(Kind::Log, log)], args);
-        let replaced: i64 = self.primaries.run(&scripts::REPLACE_ENTRIES, keys, args).await?;
+        let call = self.fenced(vec![self.names.name(Kind::Log, log)], args);
+        let replaced: i64 =
+            self.run_journaled(&scripts::REPLACE_ENTRIES, call, Durability::Immediate, Ack::Primary).await?;
         Ok(WriteOutcome::done_if(replaced == 1))
     }
 
@@ -448,7 +467,10 @@ impl Store for RedisStore {
     }
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
-        Ok(Box::new(RedisScan::begin(self.primaries.router.clone(), self.names.clone(), scope, now)))
+        if scope == Scope::Snapshot {
+            return Ok(Box::new(Snapshot::begin(self, now).await?));
+        }
+        Ok(Box::new(RedisScan::begin(self, scope, self.last_commit().await?, now)))
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
@@ -458,8 +480,14 @@ impl Store for RedisStore {
         reads.confirm().await
     }
 
+    async fn room_for_audit_log(&self) -> Result<u64> {
+        Ok(self.primaries.identity_memory().await?.map_or(0, |memory| memory.max / 2))
+    }
+
     async fn ping(&self) -> Result<()> {
-        self.primaries.nodes().await?.iter().try_for_each(NodeInfo::check)
+        let nodes = self.primaries.nodes().await?;
+        nodes.iter().try_for_each(NodeInfo::check)?;
+        self.primaries.replicas.check_persistence(&nodes).map_err(|reason| unavailable(format!("Redis: {reason}")))
     }
 }
 

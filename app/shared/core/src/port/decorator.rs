@@ -85,5 +85,6 @@ forwarded! {
     postpone(job: JobId, due: Timestamp) -> ();
     scan(scope: Scope, now: Timestamp) -> Box<dyn Scan>;
     import(values: Vec<StoredValue>, now: Timestamp) -> ();
+    room_for_audit_log() -> u64;
     ping() -> ();
 }

@@ -23,6 +23,9 @@ const SEGMENTS_PER_COMMIT: usize = 500;
 /// How long expired events may accumulate before they are deleted. Readers do not see them in the meantime.
 const EXPIRY_DELAY: Duration = Duration::from_hours(1);
 
+/// If `audit.max_bytes` is `auto`, the limit of the log is at least this many bytes, however small the store is.
+const MIN_AUTOMATIC_BYTES: u64 = 256 << 20;
+
 /// Admins are warned when the log reaches this percentage of a limit.
 const WARNING_PERCENT: u64 = 80;
 
@@ -50,7 +53,7 @@ pub struct Usage {
     pub self_service_bytes: u64,
     /// The size of failed attempts, and of the other events that somebody can cause without an account.
     pub anonymous_bytes: u64,
-    /// The setting `audit.max_bytes`.
+    /// The setting `audit.max_bytes`, or the size that `auto` currently stands for.
     pub max_bytes: u64,
 }
 
@@ -179,13 +182,17 @@ impl AuditLog {
     /// # Errors
     /// Fails if the head of the log is unreadable.
     pub async fn usage(&self) -> Result<Usage, InternalError> {
+        let max_bytes = match self.backend.settings.audit_max_bytes {
+            Some(bytes) => bytes,
+            None => self.backend.store.room_for_audit_log().await?.max(MIN_AUTOMATIC_BYTES),
+        };
         let head = self.stored_head().await?.unwrap_or_default();
         Ok(Usage {
             bytes: Class::iter().map(|class| head.bytes(class)).sum(),
             change_bytes: head.bytes(Class::Changes),
             self_service_bytes: head.bytes(Class::SelfService),
             anonymous_bytes: head.bytes(Class::Anonymous),
-            max_bytes: self.backend.settings.audit_max_bytes,
+            max_bytes,
         })
     }
 

@@ -20,7 +20,7 @@ pub use schema::{Field, RawValues, Reader, Secrecy, Setting, VARIABLE_PREFIX, co
 pub use session::max_lifetime as max_session_lifetime;
 
 use crate::branding::Branding;
-use parse::{NEVER, days, days_or_never, integer, zero_disables};
+use parse::{NEVER, days, days_or_never, integer, integer_or_auto, zero_disables};
 
 crate::settings! {
     /// The settings of a portal. The doc comment of a setting is its help text. The server derives the `computed` fields
@@ -85,8 +85,10 @@ crate::settings! {
         pub delete_unused_after: Option<Duration> = setting("accounts.delete_unused_after", NEVER, days_or_never(3650)),
         /// Retention period of the audit log: 1d to 3650d.
         pub audit_retention: Duration = setting("audit.retention", "400d", days(1..=3650)),
-        /// Size of the audit log at which its oldest events are dropped, in bytes: 64 KiB to 1 TiB.
-        pub audit_max_bytes: u64 = setting("audit.max_bytes", "268435456", integer(1 << 16..=1 << 40)),
+        /// Size of the audit log at which its oldest events are dropped, in bytes: 64 KiB to 1 TiB. With `auto`, the
+        /// limit is a fifth of the disk space that the embedded store has, or half of the `maxmemory` of Redis, but at
+        /// least 256 MiB.
+        pub audit_max_bytes: Option<u64> = setting("audit.max_bytes", "auto", integer_or_auto(1 << 16..=1 << 40)),
         /// How many emails can be requested from one network in an hour: 1 to 10000. An IPv6 /48 may request ten times
         /// as many. Each MFA API key is counted separately, and its limit is this number or 150, whichever is higher.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),

@@ -28,6 +28,16 @@ pub fn integer<T: FromStr + PartialOrd + Display>(range: RangeInclusive<T>) -> i
     }
 }
 
+/// Like [`integer`], but also accepts `auto`, which becomes `None`.
+pub fn integer_or_auto(range: RangeInclusive<u64>) -> impl Fn(&str) -> ParseResult<Option<u64>> {
+    let description = format!("an integer from {} to {}, or auto", range.start(), range.end());
+    let parse = integer(range);
+    move |text| match text {
+        "auto" => Ok(None),
+        _ => parse(text).map(Some).map_err(|_| expected(description.as_str(), text)),
+    }
+}
+
 /// Returns a parser that maps each name to its value. It is case-sensitive, and its error lists the names.
 pub fn one_of<T: Copy, const N: usize>(choices: [(&'static str, T); N]) -> impl Fn(&str) -> ParseResult<T> {
     move |text| {

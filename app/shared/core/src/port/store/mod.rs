@@ -15,6 +15,7 @@
 //!
 //! Records with an [ordered key](Key::ordered) can also be read in the order of their positions, with [`Store::range`].
 
+mod checkpoint;
 mod commit;
 mod counter;
 mod durability;
@@ -32,6 +33,7 @@ use crate::model::{TimeBounds, Timestamp};
 use crate::rules::settling::SettledTime;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
+pub use checkpoint::{Cause, Checkpoint, MAX_CHECKPOINTS, checkpoints_key};
 pub use commit::{
     Commit, Expect, LoadedRecord, LogEntry, MAX_COMMIT_SIZE, Operation, RecordChange, Revision, Write, WriteOutcome,
 };
@@ -197,6 +199,12 @@ pub trait Store: Send + Sync + 'static {
             }
         }
         Ok(true)
+    }
+
+    /// Returns how many bytes the store can spare for the audit log, including those that the log already takes. Returns
+    /// 0 if the store has no known capacity.
+    async fn room_for_audit_log(&self) -> Result<u64> {
+        Ok(0)
     }
 
     /// Checks that the store can serve requests. The error gives the reason without naming a host.
