@@ -12,7 +12,7 @@ const TASKS: [(&str, &[&str]); 6] = [
     ("Manage people", &["accounts", "groups", "invitations", "mail", "directory", "hardware-tokens"]),
     ("Manage applications", &["apps", "gate", "api-keys"]),
     ("Check and investigate", &["check-config", "doctor", "health", "send-test-email", "audit"]),
-    ("Back up and maintain", &["backup", "restore", "accept-loss", "upgrade", "rotate-keys"]),
+    ("Back up and maintain", &["backup", "restore", "accept-loss", "accept-clock", "upgrade", "rotate-keys"]),
     ("Other tools", &["quorum", "hash-password", "dev-cert", "man", "completions"]),
 ];
 

@@ -32,6 +32,7 @@ mod progress;
 mod quorum;
 mod reply;
 mod restore;
+mod safety_copy;
 mod scratch;
 mod service;
 mod start_conditions;
@@ -170,8 +171,12 @@ enum Command {
         #[arg(long = "move")]
         moves: bool,
     },
-    /// Restores a backup and its journal (stop the portal first)
-    #[command(after_help = examples(&["restore --check /var/backups/postern", "restore --replace /var/backups/postern"]))]
+    /// Restores a backup and its journal, or makes a copy from them
+    #[command(after_help = examples(&[
+        "restore --check /var/backups/postern",
+        "restore --copy-to /var/tmp/copy /var/backups/postern",
+        "restore --replace /var/backups/postern",
+    ]))]
     Restore(RestoreArgs),
     /// Accepts that the store has lost data, and carries on
     ///
@@ -180,9 +185,23 @@ enum Command {
     /// moved to the folder `abandoned` in backup.dir. Nothing is deleted.
     #[command(after_help = examples(&["accept-loss"]))]
     AcceptLoss,
+    /// Confirms that the clock is right, after downtime or a jump
+    ///
+    /// Postern deletes old data by a time of its own, which catches up with the clock only slowly, so that a wrong
+    /// clock destroys nothing. This command sets that time to the clock. Use it if `doctor` reports that the two
+    /// differ, and you have checked the clock.
+    #[command(after_help = examples(&["accept-clock"]))]
+    AcceptClock {
+        /// Skips the confirmation prompt
+        #[arg(long)]
+        yes: bool,
+    },
     /// Backs up the store, and migrates it to this version
     #[command(after_help = examples(&["upgrade"]))]
     Upgrade {
+        /// Does not upload the backup to backup.bucket
+        #[arg(long)]
+        no_upload: bool,
         /// Prints the result as JSON
         #[arg(long)]
         json: bool,
@@ -360,9 +379,10 @@ async fn run_with_config(
         Command::Audit(args) => send(Request::Audit(args.command), args.json).await,
         Command::ApiKeys(args) => commands::api_keys(portal, config, args).await,
         Command::Backup { target, moves } => commands::backup(portal, config, &target, moves).await,
-        Command::Restore(args) => restore::restore(portal, config, args).await,
+        Command::Restore(args) => restore::restore(portal, config, &sources, args).await,
         Command::AcceptLoss => loss::accept(portal, config).await,
-        Command::Upgrade { json } => upgrade::run(portal, config, json).await,
+        Command::Upgrade { no_upload, json } => upgrade::run(portal, config, !no_upload, json).await,
+        Command::AcceptClock { yes } => send(Request::AcceptClock { is_confirmed: yes }, false).await,
         Command::RotateKeys { drop_old, json } => send(Request::RotateKeys { drop_old }, json).await,
         Command::Init(_)
         | Command::Quorum(_)

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, bail};
 use nix::unistd::Uid;
-use postern_config::{Config, ConfigSources};
+use postern_config::{COPY_MARKER, Config, ConfigSources};
 use postern_identity::settings::Source;
 
 use crate::Command;
@@ -63,6 +63,7 @@ impl StoreAccess {
             | Command::Audit(_)
             | Command::ApiKeys(_)
             | Command::Backup { moves: false, .. }
+            | Command::AcceptClock { .. }
             | Command::RotateKeys { .. } => Some(Self::Socket),
             Command::CheckConfig { connect: true }
             | Command::Doctor(_)
@@ -110,6 +111,8 @@ fn running_portals(parent: &Path) -> Vec<String> {
     // Skip symbolic links, which could lead to an unrelated portal of this user. `file_type` does not follow them.
     let folders = entries.flatten().filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()));
     let mut dirs: Vec<_> = folders.map(|entry| entry.path()).collect();
+    // A copy is used only if the operator names it, because a revocation in it would leave the portal unchanged.
+    dirs.retain(|dir| !dir.join(COPY_MARKER).exists());
     dirs.push(parent.to_owned());
     dirs.retain(|dir| is_own(dir) && UnixStream::connect(socket_path(dir)).is_ok());
     dirs.sort();

@@ -1,5 +1,5 @@
-//! The background task that advances the *settled time*. That time normally equals the clock, but follows a jump of the
-//! clock only after the jump has lasted for a while, so that a wrong clock cannot make data expire.
+//! The background task that advances the *settled time*. That time normally equals the clock, but catches up with a
+//! jump of the clock only slowly, so that a wrong clock cannot make data expire.
 
 use std::time::Duration;
 

@@ -345,13 +345,11 @@ impl Upkeep {
     /// Disables the accounts whose end date has passed, which also queues their back-channel logouts. Such accounts are
     /// already refused access before this runs.
     ///
-    /// Only an admin can undo the disabling, so a clock that has jumped ahead must not trigger it. End dates are
-    /// therefore compared with the lower bound of the current time. If one account fails, the error is logged and the
-    /// others are still processed.
+    /// If one account fails, the error is logged and the others are still processed.
     pub async fn disable_ended_accounts(&self) -> Result<(), InternalError> {
-        let earliest = self.backend.time_bounds().earliest;
-        for id in self.people.ended_by(earliest).await? {
-            metrics::best_effort("end dates", self.disable_ended_account(id, earliest).await);
+        let now = self.backend.time_bounds().for_end_dates();
+        for id in self.people.ended_by(now).await? {
+            metrics::best_effort("end dates", self.disable_ended_account(id, now).await);
         }
         Ok(())
     }

@@ -1,15 +1,19 @@
 //! Advances and saves the store's [settled time](postern_core::rules::settling).
 //!
-//! The settled time normally equals the clock, but follows a jump of the clock only once the jump has lasted for a
-//! while. Deleting old data goes by the settled time, so that a wrong clock cannot destroy data.
+//! The settled time normally equals the clock, but catches up with a jump of the clock only slowly. Deleting old data
+//! goes by the settled time, so that a wrong clock cannot destroy data.
 
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_core::engine::InternalError;
+use postern_core::model::Timestamp;
+use postern_core::port::{Expect, StoreError};
 use postern_core::rules::settling::Settling;
 use postern_identity::Backend;
 use postern_identity::audit::AuditLog;
 
+use super::service::Maintenance;
 use super::tables;
 
 /// How often the settled time is saved while the clock agrees with it. The interval is short enough that a quick
@@ -19,12 +23,15 @@ const SAVE_INTERVAL: Duration = Duration::from_mins(10);
 /// How long after a process starts it saves the settled time for the first time.
 const FIRST_SAVE_DELAY: Duration = Duration::from_mins(1);
 
-/// Advances the settled time. Each instance checks its own clock, and reads the stored time only when it starts.
+/// Advances the settled time. Each instance advances its own copy, and never adds to what another instance has saved
+/// in the meantime, so several instances catch up no faster than one.
 pub struct Timekeeper {
     backend: Arc<Backend>,
     state: Settling,
     /// Whether the settled time has just been copied from the clock and has not been confirmed yet, as in a new store.
     is_provisional: bool,
+    /// Whether the settled time differed from the clock after the last step.
+    did_differ: bool,
     until_save: Duration,
 }
 
@@ -40,7 +47,7 @@ impl Timekeeper {
 
         let state = known.unwrap_or(Settling::at(now));
         backend.store.settled_time().set(state.time());
-        Self { backend, state, is_provisional: known.is_none(), until_save: FIRST_SAVE_DELAY }
+        Self { backend, state, is_provisional: known.is_none(), did_differ: false, until_save: FIRST_SAVE_DELAY }
     }
 
     /// Advances the settled time by `elapsed`, as measured by the monotonic clock, and compares it with the system
@@ -57,21 +64,53 @@ impl Timekeeper {
         }
         self.is_provisional &= elapsed.is_zero();
 
-        let had_jump = self.state.has_jump();
         self.state = self.state.advance(elapsed, now);
-        let settled = self.state.time();
-        self.backend.store.settled_time().set(settled);
-        if self.state.has_jump() && !had_jump {
-            tracing::info!(%now, %settled, "the portal was stopped or the clock has jumped; deletion by age is delayed");
-        }
 
         self.until_save = self.until_save.saturating_sub(elapsed);
-        if self.until_save.is_zero() || had_jump || self.state.has_jump() {
+        if self.until_save.is_zero() || self.state.differs_from(now) {
             self.until_save = SAVE_INTERVAL;
-            if let Err(error) = self.backend.records.put(&tables::clock(), &self.state, None, now).await {
+            if let Err(error) = self.save(now).await {
                 // The debug level is enough here, because the health check reports store errors.
                 tracing::debug!(%error, "the settled time could not be saved");
             }
         }
+
+        let settled = self.state.time();
+        self.backend.store.settled_time().set(settled);
+        if self.state.differs_from(now) && !self.did_differ {
+            tracing::info!(%now, %settled, "the portal was stopped or the clock has jumped; deletion by age is delayed");
+        }
+        self.did_differ = self.state.differs_from(now);
+    }
+
+    /// Saves the settled time, unless only the stored time agrees with the clock. In that case, an operator has
+    /// accepted the clock on another instance, and this instance takes over the stored time.
+    async fn save(&mut self, now: Timestamp) -> Result<(), InternalError> {
+        let records = &self.backend.records;
+        let expect = match records.load(&tables::clock(), now).await {
+            Ok(Some((stored, _))) if self.state.differs_from(now) && !stored.differs_from(now) => {
+                self.state = stored;
+                return Ok(());
+            }
+            Ok(Some((_, revision))) => Expect::Revision(revision),
+            Ok(None) => Expect::Absent,
+            Err(InternalError::Store(error @ StoreError::Unavailable(_))) => return Err(error.into()),
+            // Replace a damaged record.
+            Err(_) => return records.put(&tables::clock(), &self.state, None, now).await,
+        };
+        // A conflict can be ignored, because the next save looks at what the other writer has stored.
+        records.write(&tables::clock(), expect, &self.state, None, now).await?.ignore_conflict();
+        Ok(())
+    }
+}
+
+impl Maintenance {
+    /// Sets the settled time to the clock, and returns that time. Other instances follow within a minute.
+    pub async fn accept_clock(&self) -> Result<Timestamp, InternalError> {
+        let backend = &self.identity.backend;
+        let now = backend.now();
+        backend.records.put(&tables::clock(), &Settling::at(now), None, now).await?;
+        backend.store.settled_time().set(now);
+        Ok(now)
     }
 }

@@ -123,6 +123,17 @@ async fn api_key_that_an_address_already_had_ends_with_its_new_owner() {
 }
 
 #[tokio::test]
+async fn account_is_disabled_on_time_while_deletion_lags_after_long_downtime() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    set_end_date(&app, app.now() + HOUR * 24).await;
+
+    app.with_wrong_clock(app.now() + HOUR * 24 * 365, Box::pin(state_after_upkeep(&app))).await;
+
+    assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().state, LifecycleState::Disabled);
+}
+
+#[tokio::test]
 async fn clock_that_is_ahead_disables_nobody() {
     let app = TestApp::open().await;
     register(&app, &[NOTES]).await;

@@ -75,16 +75,22 @@ async fn notice_is_repeated_after_a_restore_which_may_have_lost_it() {
 }
 
 #[tokio::test]
-async fn clock_that_jumps_ahead_does_not_use_up_the_notice() {
+async fn notice_is_sent_on_time_while_deletion_lags_after_long_downtime() {
     let app = TestApp::open().await;
     used_password(&app, 90).await;
-
-    for days in [80, 3_650] {
-        assert_eq!(app.with_wrong_clock(app.now() + DAY * days, notices(&app)).await.len(), 0);
-    }
+    app.portal.backend.store.settled_time().set(app.now());
 
     app.advance(DAY * 76);
-    app.portal.backend.store.settled_time().set(app.now());
+    assert_eq!(notices(&app).await.len(), 1);
+}
+
+#[tokio::test]
+async fn clock_that_is_years_ahead_does_not_use_up_the_notice() {
+    let app = TestApp::open().await;
+    used_password(&app, 90).await;
+    assert_eq!(app.with_wrong_clock(app.now() + DAY * 3_650, notices(&app)).await.len(), 0);
+
+    app.advance(DAY * 76);
     assert_eq!(notices(&app).await.len(), 1);
 }
 

@@ -2,6 +2,8 @@
 
 use postern_admin::{AccountAction, AccountView};
 use postern_config::Config;
+use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 
 use super::actions::irreversible_effect;
 use super::client::fetch;
@@ -29,6 +31,12 @@ impl Confirmation {
                 "To stop the key and keep its users, run `postern api-keys suspend KEY` instead.\n\
                  This command deletes the key, together with the second factors of all its users.",
                 target.key.to_string(),
+            ),
+            Request::AcceptClock { is_confirmed: false } => (
+                "If you do nothing, Postern catches up with the clock by itself, by one day each day.\n\
+                 This command deletes everything that has expired by this machine's clock, such as old audit events. \
+                 Check the clock first, with `postern doctor --ntp pool.ntp.org`.",
+                SystemClock.now().rfc3339()[.."2027-01-15".len()].to_owned(),
             ),
             _ => return None,
         };

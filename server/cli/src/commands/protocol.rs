@@ -62,6 +62,11 @@ pub enum Request {
     AcceptLoss {
         is_recorded: bool,
     },
+    /// Sets the time by which old data is deleted to the clock.
+    AcceptClock {
+        #[serde(skip)]
+        is_confirmed: bool,
+    },
     /// Re-encrypts all records with the newest master key. `drop_old` retires the older keys without a grace period.
     RotateKeys {
         drop_old: bool,

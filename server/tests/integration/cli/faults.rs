@@ -51,7 +51,7 @@ faults! {
     Store: redis_stops, redis_loses_its_replica, store_has_another_version;
     DataLoss: redis_is_wiped, redis_restarts_from_older_files, redis_is_behind_its_backups, store_file_is_older;
     Records: bit_flips_in_an_account;
-    Clock: clock_is_wrong_at_boot;
+    Clock: clock_is_wrong_at_boot, portal_was_stopped_for_days;
     Mail: mail_server_stops;
     Certificate: certificate_expires;
     Passkeys: portal_moves_to_another_host;
@@ -280,8 +280,7 @@ async fn clock_is_wrong_at_boot(check: Check) {
     let mut postern = start_healthy(Postern::embedded().await.with_account().await, check).await;
     let now = SystemClock.now().unix_secs();
 
-    for (time, severity) in [(now + 3_650 * DAY_SECS, Problem), (now + 7_200, Advice), (DAY_SECS, Problem), (now, Good)]
-    {
+    for (time, severity) in [(now + 3_650 * DAY_SECS, Problem), (now + 7_200, Good), (DAY_SECS, Problem), (now, Good)] {
         postern.process.stop();
         postern.process.set_clock(time);
         expect(&postern, check, severity).await;
@@ -289,6 +288,26 @@ async fn clock_is_wrong_at_boot(check: Check) {
         start(&mut postern);
         expect(&postern, check, severity).await;
     }
+}
+
+async fn portal_was_stopped_for_days(check: Check) {
+    let mut postern = start_healthy(Postern::embedded().await.with_account().await, check).await;
+    postern.process.stop();
+    postern.process.set_clock(SystemClock.now().unix_secs() + 2 * DAY_SECS);
+    start(&mut postern);
+    let text = expect(&postern, check, Advice).await;
+    assert!(text.contains("accept-clock"), "{text}");
+
+    let (status, output) = postern.run(&["accept-clock"], &[], &[]);
+    assert!(status == 1 && output.contains("--yes"), "{output}");
+    expect(&postern, check, Advice).await;
+
+    succeed(&postern, "accept-clock --yes");
+    expect(&postern, check, Good).await;
+    postern.process.stop();
+    expect(&postern, check, Good).await;
+    let (_, events) = postern.run(&["audit", "export"], &[], &[]);
+    assert_eq!(events.lines().filter(|line| line.contains("command.run") && line.contains("accept-clock")).count(), 1);
 }
 
 async fn mail_server_stops(check: Check) {
@@ -468,6 +487,26 @@ async fn bucket_is_unreachable(check: Check) {
     restart_with(&mut postern, "POSTERN_BACKUP_BUCKET", "s3://backups");
     postern.process.wait_for_line("cannot upload backups");
     expect(&postern, check, Problem).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn default_limit_of_the_audit_log_follows_the_room_of_the_store() {
+    let limit = async |postern: &Postern| {
+        let text = expect(postern, Check::AuditLog, Good).await;
+        text.split(' ').filter_map(|word| word.parse::<u64>().ok()).next_back().expect("a limit")
+    };
+
+    // Other programs use the disk too, so the free space is known only roughly.
+    let temporary_dir = std::fs::File::open(std::env::temp_dir()).expect("a folder");
+    let fifth = postern_platform::files::free_space(&temporary_dir).expect("a disk") / 5;
+    let on_disk = limit(&start_healthy(Postern::without_store(), Check::AuditLog).await).await;
+    assert!((fifth / 2..=(2 * fifth).max(256 << 20)).contains(&on_disk), "{on_disk} of {fifth}");
+
+    let mut postern = start_healthy(Postern::redis(), Check::AuditLog).await;
+    for (maxmemory, expected) in [("0", 256 << 20), ("8gb", 4 << 30)] {
+        redis(&mut postern).cli(&["CONFIG", "SET", "maxmemory", maxmemory]);
+        assert_eq!(limit(&postern).await, expected);
+    }
 }
 
 async fn audit_log_fills_up(check: Check) {

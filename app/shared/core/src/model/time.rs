@@ -134,7 +134,7 @@ impl fmt::Display for Timestamp {
 
 /// The time on the clock, and the range in which the true time lies.
 ///
-/// All three fields are equal, unless the clock has recently jumped and so differs from the [settled
+/// All three fields are equal, unless a jump or downtime has made the clock differ from the [settled
 /// time](crate::rules::settling). The range then runs from the earlier of those two times to the later one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimeBounds {
@@ -144,6 +144,19 @@ pub struct TimeBounds {
     pub earliest: Timestamp,
     /// The latest that the true time can be. Use it as the start of a retention period.
     pub latest: Timestamp,
+}
+
+impl TimeBounds {
+    /// If the clock is further ahead of the settled time than this, it is taken to be wrong. No portal is stopped for
+    /// that long.
+    const MAX_DOWNTIME: Duration = Duration::from_hours(400 * 24);
+
+    /// Returns the time by which accounts are disabled at their end date. That is the clock, so that applications hear
+    /// of it on time after downtime too. Only an admin can undo the disabling, however, so a clock that is years ahead
+    /// is not followed.
+    pub fn for_end_dates(self) -> Timestamp {
+        if self.earliest.until(self.now) > Self::MAX_DOWNTIME { self.earliest } else { self.now }
+    }
 }
 
 /// Assumes that the clock is right, so that all three times are equal.

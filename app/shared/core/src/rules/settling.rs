@@ -1,8 +1,9 @@
 //! The settled time, which protects stored data from a wrong clock.
 //!
 //! If the system clock jumped years ahead, everything would look expired and be deleted. So deletion goes by the
-//! *settled time* instead. It normally equals the clock. After a jump, it keeps advancing with the monotonic clock of
-//! the running portal, and follows the jump only once that has lasted for two hours.
+//! *settled time* instead. It normally equals the clock, but it never jumps. It advances with the monotonic clock of
+//! the running portal: at double speed while it is behind the system clock, and at half speed while it is ahead. A
+//! clock that is wrong for three days therefore makes nothing expire more than three days early.
 //!
 //! A period in which the portal was stopped looks the same as a jump, and is treated as one.
 
@@ -14,34 +15,23 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::{TimeBounds, Timestamp};
 
-/// How long the portal must run after a jump of the clock before the settled time jumps too.
-const SETTLING_PERIOD: Duration = Duration::from_hours(2);
+/// How many times faster or slower than real time the settled time may advance.
+const MAX_RATE: u32 = 2;
 
-/// By how much the clock may differ from the settled time without that counting as a jump.
+/// By how much the clock may differ from the settled time and still be trusted. The settled time is updated and saved
+/// only now and then, so the two are never exactly equal.
 const TOLERANCE: Duration = Duration::from_mins(15);
 
-/// The settled time, and for how long the clock has differed from it. This is saved in the store, so that several short
-/// runs of the portal add up to the settling period.
+/// The settled time, as it is saved in the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settling {
     time: Timestamp,
-    jump: Option<Jump>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Jump {
-    is_forward: bool,
-    /// The smallest difference between the clock and the settled time since the jump began. When the jump is accepted,
-    /// the settled time moves only this far. If the clock has jumped further in the meantime, that second jump has to
-    /// wait for its own settling period.
-    distance: Duration,
-    age: Duration,
 }
 
 impl Settling {
-    /// Returns a state whose settled time is `time`, with no jump in progress.
+    /// Returns a state whose settled time is `time`.
     pub const fn at(time: Timestamp) -> Self {
-        Self { time, jump: None }
+        Self { time }
     }
 
     /// Returns the settled time.
@@ -49,30 +39,15 @@ impl Settling {
         self.time
     }
 
-    /// Returns whether the clock has made a jump that the settled time has not followed.
-    pub const fn has_jump(self) -> bool {
-        self.jump.is_some()
+    /// Returns whether a clock that shows `now` is too far from the settled time to be trusted.
+    pub fn differs_from(self, now: Timestamp) -> bool {
+        self.time.abs_diff(now) > TOLERANCE
     }
 
     /// Returns the state after the portal has run for `elapsed`, at the end of which the clock shows `now`.
     #[must_use]
     pub fn advance(self, elapsed: Duration, now: Timestamp) -> Self {
-        let time = self.time + elapsed;
-        let distance = now.abs_diff(time);
-        if distance <= TOLERANCE {
-            return Self::at(now);
-        }
-
-        let is_forward = now > time;
-        let jump = match self.jump.filter(|known| known.is_forward == is_forward) {
-            Some(known) => Jump { is_forward, distance: known.distance.min(distance), age: known.age + elapsed },
-            None => Jump { is_forward, distance, age: Duration::ZERO },
-        };
-        if jump.age < SETTLING_PERIOD {
-            return Self { time, jump: Some(jump) };
-        }
-
-        Self::at(if is_forward { time + jump.distance } else { time - jump.distance })
+        Self::at(now.clamp(self.time + elapsed / MAX_RATE, self.time + elapsed * MAX_RATE))
     }
 }
 
@@ -90,7 +65,7 @@ impl SettledTime {
     /// Returns the earliest and the latest that the true time can be, given that the clock shows `now`.
     pub fn bounds(&self, now: Timestamp) -> TimeBounds {
         let settled = *self.0.read();
-        let settled = settled.filter(|settled| settled.abs_diff(now) > TOLERANCE).unwrap_or(now);
+        let settled = settled.filter(|settled| Settling::at(*settled).differs_from(now)).unwrap_or(now);
         TimeBounds { now, earliest: now.min(settled), latest: now.max(settled) }
     }
 }
@@ -108,41 +83,32 @@ mod tests {
         (1..=minutes).fold(state, |state, minute| state.advance(MINUTE, from + MINUTE * minute))
     }
 
-    fn wrong_times() -> [Timestamp; 3] {
-        [Timestamp::from_secs(0), START + MINUTE * 120, START + DAY * 3_650]
+    #[test]
+    fn wrong_clock_moves_the_time_by_no_more_than_it_has_lasted() {
+        let minutes = 3 * 24 * 60;
+        assert_eq!(run(Settling::at(START), START + DAY * 3_650, minutes).time(), START + DAY * 6);
+        assert_eq!(run(Settling::at(START), Timestamp::from_secs(0), minutes).time(), START + DAY * 3 / 2);
     }
 
     #[test]
-    fn clock_that_is_wrong_for_an_hour_leaves_no_trace() {
-        for wrong in wrong_times() {
+    fn clock_that_is_wrong_for_an_hour_leaves_no_trace_two_hours_later() {
+        for wrong in [Timestamp::from_secs(0), START + MINUTE * 120, START + DAY * 3_650] {
             let state = run(Settling::at(START), wrong, 60);
-            assert_eq!(state.time(), START + MINUTE * 60);
-            assert_eq!(run(state, START + MINUTE * 60, 1), Settling::at(START + MINUTE * 61));
+            assert_eq!(run(state, START + MINUTE * 60, 120), Settling::at(START + MINUTE * 180));
         }
     }
 
     #[test]
-    fn jump_that_lasts_two_hours_is_followed() {
-        for new in wrong_times() {
-            assert_eq!(run(Settling::at(START), new, 120).time(), START + MINUTE * 120);
-            assert_eq!(run(Settling::at(START), new, 121), Settling::at(new + MINUTE * 121));
-        }
+    fn many_small_jumps_are_followed_no_faster_than_one_large_jump() {
+        let state = (1..=60).fold(Settling::at(START), |state, step| state.advance(MINUTE, START + TOLERANCE * step));
+        assert_eq!(state.time(), START + MINUTE * 120);
     }
 
     #[test]
-    fn second_jump_does_not_inherit_the_age_of_the_first() {
-        let state = run(Settling::at(START), START + DAY, 119);
-        assert_eq!(run(state, START + DAY * 3_650, 60).time(), START + DAY + MINUTE * 179);
-        assert_eq!(run(state, Timestamp::from_secs(0), 60).time(), START + MINUTE * 179);
-    }
-
-    #[test]
-    fn portal_that_runs_half_an_hour_a_day_keeps_up() {
-        let mut state = Settling::at(START);
-        for day in 1..100 {
-            let now = START + DAY * day;
-            state = run(state, now, 30);
-            assert!((now - DAY * 9..now).contains(&state.time()), "day {day}");
-        }
+    fn record_of_an_earlier_release_with_a_jump_in_progress_is_read() {
+        let duration = serde_json::json!({ "secs": 3_600, "nanos": 0 });
+        let jump = serde_json::json!({ "is_forward": true, "distance": duration, "age": duration });
+        let stored = rmp_serde::to_vec_named(&serde_json::json!({ "time": START, "jump": jump })).expect("a record");
+        assert_eq!(rmp_serde::from_slice(&stored).ok(), Some(Settling::at(START)));
     }
 }

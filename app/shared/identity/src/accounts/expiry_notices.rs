@@ -13,16 +13,9 @@ use crate::people::{self, PersonRow};
 /// Queues an email for each of the account's app passwords and admin tokens that is about to expire. The same commit
 /// marks each password or token as announced, so its email is sent only once. This write does not count as using the
 /// account.
-///
-/// Does nothing shortly after the system clock has jumped, while the new time is not yet trusted. If the clock were
-/// then corrected, the queue would drop the email or send it too late.
 pub async fn announce_expiries(backend: &Backend, emails: &EmailQueue, id: UserId) -> Result<(), InternalError> {
     let tx = backend.begin();
     let now = tx.now;
-    let time = tx.time_bounds();
-    if time.earliest != time.latest {
-        return Ok(());
-    }
 
     tx.run(async |tx| {
         let Some(mut user) = tx.get(&tables::user(id)).await? else { return tx.rollback_with(()) };

@@ -84,6 +84,7 @@ async fn dispatch(
             | Request::Export { .. }
             | Request::RotateKeys { .. }
             | Request::AcceptLoss { .. }
+            | Request::AcceptClock { .. }
     ) {
         admin.record(Action::CommandRun, &request.name()).await?;
     }
@@ -148,6 +149,9 @@ async fn dispatch(
             }
             return Ok(Box::pin(loss::abandon_other_histories(services, replies)).await);
         }
+        Request::AcceptClock { .. } => Output::new(&maintenance.accept_clock().await?, |now| {
+            format!("Postern now deletes old data by the clock, which shows {now}.\n")
+        }),
         Request::RotateKeys { drop_old } => {
             match maintenance.rotate_keys(drop_old, |records| _ = replies.try_send(Reply::Progress(records))).await? {
                 Some(counts) => Output::new(&counts, |counts| text::rotation(counts, drop_old)),

@@ -68,9 +68,9 @@ impl DirectoryRun {
     /// Returns the accounts in `ids` that stay disabled even if the directory enables them, because an admin has
     /// disabled them or their end date has passed.
     async fn kept_disabled(&self, ids: &[UserId]) -> Result<HashSet<UserId>, InternalError> {
-        let earliest = self.service.shared.backend.time_bounds().earliest;
+        let now = self.service.shared.backend.time_bounds().for_end_dates();
         let is_kept =
-            |user: &User| user.has_ended(earliest) || user.account.as_ref().is_some_and(|it| it.disabled_at.is_some());
+            |user: &User| user.has_ended(now) || user.account.as_ref().is_some_and(|it| it.disabled_at.is_some());
         let accounts = self.service.shared.repository.load_accounts(ids).await?;
         Ok(accounts.iter().filter(|found| is_kept(&found.user)).map(|found| found.id).collect())
     }
