@@ -6,9 +6,8 @@ use std::sync::Arc;
 use anyhow::{Result, ensure};
 use data_encoding::BASE64;
 use indicatif::HumanBytes;
-use nix::unistd::Uid;
 use postern_backup::BackupSealer;
-use postern_backup_files::{Backup, BackupFile, highest_number, parent_dir, write_file};
+use postern_backup_files::{Backup, BackupFile, highest_number, parent_dir, write_backup};
 use postern_config::Config;
 use postern_core::port::Clock as _;
 use postern_platform::{SystemClock, SystemEntropy, process};
@@ -48,7 +47,7 @@ pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move
 
     // If root writes into `backup.dir`, hand the file to the directory's owner. The portal could not read a file that
     // belongs to root, and so could not upload it to the bucket.
-    if let Some(backup) = config.backup.as_ref().filter(|_| Uid::effective().is_root()) {
+    if let Some(backup) = &config.backup {
         file.chown_if_in(&backup.dir)?;
     }
     let path = file.finish()?;
@@ -56,6 +55,7 @@ pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move
 
     if is_move {
         outln!("The source store is marked as moved and can no longer be opened.");
+        outln!("Any emails and logouts that were still waiting are in the file, and the new portal delivers them.");
     }
     outln!("{}: {values} values", path.display());
     check_records(config, &path)
@@ -86,7 +86,7 @@ async fn write_and_mark_moved(
 ) -> Result<usize> {
     check_stopped(config).await?;
     let services = portal.open(config).await?;
-    let contents = write_file(&services.backup, file, after, true).await?;
+    let contents = write_backup(&services.backup, after, true, |chunk| file.append(chunk)).await?;
     // Check again, because an instance may have started on this Redis while the backup was being written.
     if config.store().is_shared() {
         check_stopped(config).await?;

@@ -1,6 +1,7 @@
 //! Email delivery to a real SMTP server.
 
 mod bulk;
+mod carried_over;
 mod lanes;
 mod outcomes;
 mod queue;
