@@ -19,6 +19,7 @@ use postern_sample_company::CompanyPages;
 use postern_sso::forward_auth::api::ForwardAuthState;
 use postern_sso::radius::REQUESTS_METRIC;
 use postern_sso::{forward_auth, icons, oidc};
+use postern_store::OpenStore;
 use postern_tasks::Tasks;
 use postern_web::api::ApiRouter;
 use postern_web::ui::{Site, SiteOrganisation};
@@ -46,11 +47,19 @@ pub(crate) async fn reload(config: &Config, services: &Services) -> Result<()> {
 }
 
 /// Adds the background tasks, and binds the RADIUS socket if one is configured.
-pub(crate) async fn start_tasks(config: &Config, services: &Services, tasks: &mut Tasks) -> Result<Listeners> {
+pub(crate) async fn start_tasks(
+    config: &Config,
+    services: &Services,
+    store: &OpenStore,
+    tasks: &mut Tasks,
+) -> Result<Listeners> {
     let organisation = &services.organisation;
     applications::report_start(&services.applications, &services.backend.settings).await;
     applications::schedule(tasks, services.monitor.clone());
-    logout::schedule(tasks, organisation.oidc.clone());
+    // A copy must not sign people out of the real applications.
+    if !config.is_copy {
+        logout::schedule(tasks, organisation.oidc.clone());
+    }
 
     if organisation.directory.settings().is_some() {
         directory::schedule(tasks, organisation.management.directory());
@@ -63,10 +72,11 @@ pub(crate) async fn start_tasks(config: &Config, services: &Services, tasks: &mu
     let Some(address) = config.organisation.radius_address else { return Ok(Listeners::default()) };
     let socket = radius::Socket::bind(address).await.map_err(|error| bind_error("radius.address", address, &error))?;
     let listeners = Listeners { radius: Some(socket.local_addr()?) };
-    let service = organisation.radius.clone();
+    let (service, store) = (organisation.radius.clone(), store.clone());
     let respond = move |source, datagram: Vec<u8>| {
-        let service = service.clone();
-        async move { service.respond(source, &datagram).await }
+        let (service, store) = (service.clone(), store.clone());
+        // A closed portal leaves requests unanswered, as it does while its store is unavailable.
+        async move { store.unless_closed(service.respond(source, &datagram)).await.flatten() }
     };
     tasks.add_graceful(|shutdown| radius::serve(socket, radius::REJECT_DELAY, respond, shutdown));
     Ok(listeners)

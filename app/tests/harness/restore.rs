@@ -19,8 +19,6 @@ pub struct Backup {
     pub as_of: Timestamp,
     pub position: Option<u64>,
     pub is_move: bool,
-    /// An earlier backup from which the vaults are taken, as with `restore --at`.
-    pub vaults_from: Option<Box<Self>>,
 }
 
 impl Backup {
@@ -37,11 +35,8 @@ impl Backup {
 
     fn load(&self) -> Result<Snapshot, StoreError> {
         let Self { as_of, position, is_move, .. } = *self;
-        let mut snapshot = Snapshot { values: scratch().values(), as_of, position, is_move, vaults_as_of: None };
+        let snapshot = Snapshot { values: scratch().values(), as_of, position, is_move };
         snapshot.values.extend(&self.values)?;
-        if let Some(earlier) = &self.vaults_from {
-            snapshot.take_vaults_from(&earlier.load()?)?;
-        }
         Ok(snapshot)
     }
 }
@@ -53,7 +48,7 @@ pub fn scratch() -> Scratch {
 pub async fn back_up(portal: &Services, now: Timestamp) -> Backup {
     let (history, pages) = portal.maintenance.backup().await.expect("a store");
     let values = pages.try_concat().await.expect("a backup");
-    Backup { values, as_of: now, position: history.position, is_move: false, vaults_from: None }
+    Backup { values, as_of: now, position: history.position, is_move: false }
 }
 
 /// Restores a backup over a store, which may be empty, as `postern restore --replace` does on Redis. The master key is

@@ -10,6 +10,7 @@
 //! Tests are beside the code, and in `server/tests/integration/config`.
 
 mod backup;
+mod copy;
 mod demo;
 mod files;
 mod mail;
@@ -46,6 +47,7 @@ use postern_platform::telemetry::LogFormat;
 use postern_store::{RedisSettings, StoreConfig};
 
 pub use backup::{BackupSettings, Retention};
+pub use copy::{COPY_MARKER, listener_flags};
 pub use demo::SharedDemo;
 pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings, is_loopback_host};
 pub use master_keys::{MasterKeyError, MasterKeys, new_master_key, parse as parse_master_keys};
@@ -102,6 +104,8 @@ settings! {
         /// The token and origin of a `postern demo` that other machines can reach, and otherwise `None`. [`Self::load`]
         /// fills this in.
         pub shared_demo: Option<SharedDemo> = computed(|_| None),
+        /// Whether the data directory holds a copy from `postern restore --copy-to`, which must not contact anybody.
+        pub is_copy: bool = computed(copy::is_copy),
         pub tls: Option<TlsSettings> = tls::section(),
         /// IP addresses or CIDR ranges of your reverse proxies. Postern trusts the `X-Forwarded-For` header only in
         /// requests that come from these addresses.
@@ -347,6 +351,11 @@ impl Config {
         matches!(self.mail, Mail::Demo)
     }
 
+    /// Returns whether this is a real portal that other machines use, and not a demo or a portal on localhost.
+    pub fn is_deployment(&self) -> bool {
+        !self.is_demo() && !self.public_origin.is_loopback()
+    }
+
     pub fn certificate_files(&self) -> Option<&CertificateFiles> {
         match &self.tls.as_ref()?.certificate {
             CertificateSource::Files(files) => Some(files),
@@ -364,7 +373,7 @@ impl Config {
     }
 
     /// Returns the parent directory for the copies of the store that are made before an upgrade or a restore. This is
-    /// `backup.dir` if it is set, and otherwise `data_dir`.
+    /// `backup.dir`, or `data_dir` if backups are turned off.
     pub fn safety_copy_dir(&self) -> &Path {
         self.backup.as_ref().map_or(&self.data_dir, |backup| &backup.dir)
     }
@@ -419,7 +428,8 @@ impl Config {
         MasterKeyError { path: self.master_key_path(), error: io::Error::other(message) }
     }
 
-    fn master_key_path(&self) -> PathBuf {
+    /// Returns the path of the file in which Postern keeps a master key that it has generated itself.
+    pub fn master_key_path(&self) -> PathBuf {
         self.data_dir.join("master.key")
     }
 

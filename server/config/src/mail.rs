@@ -12,7 +12,7 @@ use postern_identity::settings::{Field, ParseResult, Reader, Secrecy, expected, 
 use url::Url;
 
 use super::origin::public_origin;
-use super::{demo, parse};
+use super::{copy, demo, parse};
 
 settings! {
     struct MailSection {
@@ -72,7 +72,10 @@ pub enum SmtpEncryption {
 pub(super) fn section() -> Field<Mail> {
     MailSection::section().validate(|MailSection { server, trusted_pem, from, hold }, reader| {
         if hold {
-            check_holding(reader);
+            // A copy holds its emails whatever the portal's rules for signing up are.
+            if !copy::is_copy(reader) {
+                check_holding(reader);
+            }
             return Some(Mail::Held);
         }
         if !reader.is_set("smtp.url") {

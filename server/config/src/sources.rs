@@ -11,7 +11,7 @@ use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, decimal, read_secret};
 use super::parse::NEVER;
-use super::{SETTINGS, demo, missing_feature, organisation, origin};
+use super::{SETTINGS, copy, demo, missing_feature, organisation, origin};
 
 /// Default configuration file, relative to the working directory.
 pub const DEFAULT_FILE: &str = "postern.toml";
@@ -97,6 +97,9 @@ pub(super) fn merge(sources: &ConfigSources) -> (Reader, Option<TomlFile>) {
         if let Some(setting) = SETTINGS.iter().find(|setting| setting.name == *name) {
             merger.set(setting, value, Source::Flag(setting.flag().unwrap_or_default()));
         }
+    }
+    if copy::is_copy(&merger.reader) {
+        copy::isolate(&mut merger.reader);
     }
     if let Some((mut address, port)) = origin::listen_address(&merger.reader).zip(sources.port) {
         address.set_port(port);

@@ -110,7 +110,12 @@ impl Process {
 
     /// Like [`start_again`](Self::start_again), as `postern demo`.
     pub fn start_demo(&mut self) {
-        self.spawn_until(self.command(&["demo"]), "\"ready\"");
+        self.start_with_args(&["demo"]);
+    }
+
+    /// Like [`start_again`](Self::start_again), with a command line.
+    pub fn start_with_args(&mut self, args: &[&str]) {
+        self.spawn_until(self.command(args), "\"ready\"");
     }
 
     /// Like [`start_again`](Self::start_again), with standard error written to the file at `path`.

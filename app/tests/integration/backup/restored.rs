@@ -12,14 +12,14 @@ use postern_backup::RestoreReport;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
-use postern_core::port::{Content, Expect, Key, Lane, LogEntry, PORTAL_SLOT, Store as _, Write};
+use postern_core::port::{Content, Expect, Key, Lane, LogEntry, Store as _, Write};
 use postern_core::seal::Sealer;
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
 use postern_identity::schedule::Schedule;
 use postern_sign_in::SignInOutcome;
 use postern_sso::forward_auth::AppPasswordRequest;
-use postern_testing::{MemoryStore, SeededEntropy};
+use postern_testing::MemoryStore;
 
 use crate::harness::accounts::email_account;
 use crate::harness::oidc::{Client, deliver_logouts, register};
@@ -190,15 +190,14 @@ async fn emails_about_a_restore_do_not_hold_up_notifications() {
 }
 
 #[tokio::test]
-async fn email_about_a_restore_names_the_time_to_which_the_vaults_went_back() {
+async fn email_about_a_restore_names_the_time_of_the_backup() {
     let app = TestApp::open().await;
     app.account(ADA).await;
     let earlier = backup(&app).await;
     let hour_and_minute = earlier.as_of.rfc3339()[11..16].to_owned();
     app.advance(Duration::from_hours(5));
-    let latest = Backup { vaults_from: Some(Box::new(earlier)), ..backup(&app).await };
 
-    let (restored, _) = restore(&app, &latest, Arc::default()).await;
+    let (restored, _) = restore(&app, &earlier, Arc::default()).await;
 
     let emails = restored.emails().await;
     let notice = emails.iter().map(|email| email.text.expose()).find(|text| text.contains("from a backup"));
@@ -354,16 +353,6 @@ async fn restore_drops_account_that_backup_marks_as_deleted() {
 }
 
 #[tokio::test]
-async fn restore_over_newer_format_store_preserves_only_deletions() {
-    let (app, backup) = Box::pin(changed_after_backup()).await;
-    let upgrade = Write::new(Key::new(PORTAL_SLOT, "version"), Expect::Anything, b"999".to_vec(), None);
-    assert!(app.store.write(upgrade, app.now()).await.expect("a store").is_done());
-    let (restored, report) = restore(&app, &backup, app.store.clone()).await;
-    assert_eq!((report.used_newer_store, report.accounts_from_backup), (false, 2));
-    assert!(restored.portal.admin.inspection().account(&address(EVE)).await.is_err());
-}
-
-#[tokio::test]
 async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
@@ -382,32 +371,6 @@ async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
     let (late, _) = restore(&app, &backup, Arc::default()).await;
     assert_ne!(factor_states(&late, &key).await, factor_states(&app, &key).await);
     assert_eq!(accounts(&late).await[0].app_passwords, 0);
-}
-
-#[tokio::test]
-async fn vaults_can_be_restored_from_an_earlier_snapshot_than_accounts() {
-    let app = TestApp::open().await;
-    let vault = Key::new("slot", "vault");
-
-    let sealed = Sealer::with_key(&Secret::new([1; 32])).seal(&vault, b"entries", &SeededEntropy::new(1));
-    assert!(
-        app.store
-            .write(Write::new(vault.clone(), Expect::Absent, sealed, None), app.now())
-            .await
-            .expect("a store")
-            .is_done()
-    );
-
-    let earlier = backup(&app).await;
-    app.store.remove(&vault, app.now()).await.expect("a store");
-    app.account(ADA).await;
-    let mut later = backup(&app).await;
-    later.vaults_from = Some(Box::new(earlier));
-    for store in [Arc::default(), app.store.clone()] {
-        let (restored, _) = restore(&app, &later, store).await;
-        assert!(restored.store.keys(app.now()).contains(&vault));
-        assert_eq!(accounts(&restored).await.len(), 1);
-    }
 }
 
 #[tokio::test]

@@ -1,6 +1,8 @@
 //! `postern restore`: restores a backup and its journal, or only checks them.
 
+mod report;
 mod source;
+mod target;
 
 use std::fs::File;
 use std::io::ErrorKind;
@@ -9,33 +11,33 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use postern_backup::{
-    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, check_build, is_outdated, is_too_old,
-    undo_move,
+    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, Values, check_build, is_outdated,
+    is_too_old, undo_move,
 };
-use postern_backup_files::{Bucket, is_journal, list_backups, parent_dir, write_offline_backup};
-use postern_config::{Config, HAS_ORGANISATION, NEEDS_ORGANISATION};
+use postern_backup_files::{is_journal, list_backups, parent_dir, write_offline_backup};
+use postern_config::{Config, ConfigSources, HAS_ORGANISATION, NEEDS_ORGANISATION};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
-use postern_identity::audit::{Action, ActorKind, AuditDifference};
+use postern_identity::audit::{Action, ActorKind};
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
 
+use self::report::{print_copy_report, print_report, print_undone_changes};
 use self::source::{Source, require_partial_flag};
 use super::{progress, scratch};
-use crate::launch;
-use crate::output::{change_line, outln};
+use crate::output::outln;
 use crate::portal::Portal;
+use crate::safety_copy::{self, BEFORE_RESTORE};
 
 /// Subdirectory of the data directory in which the restored store is built.
 const STAGING_DIR: &str = "restoring";
 
-/// The subdirectory of `backup.dir` and of the bucket in which a restore saves the old contents of Redis before it
-/// discards them.
-const DISCARDED_DIR: &str = "before-restore";
+const NOT_EMPTY: &str = "that store already exists. To leave it alone, restore a copy with --copy-to FOLDER. To \
+    restore over it, add --replace, which keeps its newer data";
 
 const NOT_SAVED: &str =
-    "Nothing was changed, because the existing store cannot be saved; add --no-save to go on without a copy";
+    "Nothing was changed, because that store cannot be saved first; add --no-save to go on without saving it";
 
 /// How many bytes of disk space the temporary file needs for each byte of a backup.
 const SCRATCH_BYTES_PER_BYTE: u64 = 3;
@@ -48,10 +50,14 @@ pub struct RestoreArgs {
     /// from the journal files in the same folder
     #[arg(required_unless_present = "undo_move")]
     file: Option<PathBuf>,
-    /// Restores the vaults as they were at this time, such as 2027-01-15T08:00:00Z. To roll back accounts and API keys
-    /// too, add --discard-newer
+    /// Restores everything as it was at this time, such as 2027-01-15T08:00:00Z. Needs --copy-to, --check or
+    /// --discard-newer
     #[arg(long, value_name = "TIME")]
     at: Option<Timestamp>,
+    /// Restores into a new folder, and leaves the portal and its store alone. The copy sends no emails or logouts, and
+    /// uses neither the portal's Redis nor its backups. To use it, give any command this folder as --data-dir
+    #[arg(long, value_name = "FOLDER", conflicts_with_all = ["check", "replace", "discard_newer"])]
+    copy_to: Option<PathBuf>,
     /// Discards everything that is newer than what you restore: the data in the existing store, and any changes after
     /// --at. Newer accounts are lost, and access that was revoked since comes back. A copy of the existing store is
     /// saved first
@@ -81,30 +87,61 @@ pub struct RestoreArgs {
 /// # Errors
 ///
 /// Fails if the backup is invalid, a portal is running, or data would be lost without the flag that allows it.
-pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) -> Result<()> {
-    let now = SystemClock.now();
+pub async fn restore(portal: &dyn Portal, config: &Config, sources: &ConfigSources, args: RestoreArgs) -> Result<()> {
+    let store = target::name(config);
     let Some(path) = &args.file else {
-        let store = config.store().open().await?;
-        check_build(&*store.store(), HAS_ORGANISATION, now).await?;
-        undo_move(&*store.store(), now).await?;
-        outln!("The store can be opened again. Delete the backup that was made with --move.");
+        reopen(config).await.with_context(|| format!("cannot undo the move of {store}"))?;
+        outln!("Postern can open {store} again. Delete the backup that was made with --move.");
         return Ok(());
     };
 
+    if args.check {
+        return run(portal, config, path, &args).await;
+    }
+    if let Some(dir) = &args.copy_to {
+        let copied = async { run(portal, &target::prepare_copy(config, sources, dir)?, path, &args).await };
+        return copied.await.with_context(|| format!("cannot restore a copy into {}", dir.display()));
+    }
+
+    let restored = async {
+        target::check_data_dir_flag(config, sources)?;
+        ensure!(
+            args.at.is_none() || args.discard_newer,
+            "--at would undo every change that anybody has made since that time, to accounts and to vaults. Nothing \
+             was changed. To get something back without that loss, restore a copy with --copy-to FOLDER. To roll \
+             everything back, add --discard-newer"
+        );
+        run(portal, config, path, &args).await
+    };
+    restored.await.with_context(|| format!("cannot restore into {store}"))
+}
+
+/// Makes a store usable again after `postern backup --move`.
+async fn reopen(config: &Config) -> Result<()> {
+    // Opening a store that does not exist would create an empty one.
+    ensure!(config.store().exists(), "it does not exist; check data_dir and --config");
+    let now = SystemClock.now();
+    let store = config.store().open().await?;
+    check_build(&*store.store(), HAS_ORGANISATION, now).await?;
+    Ok(undo_move(&*store.store(), now).await?)
+}
+
+/// Restores the backup at `path` into the store of `config`, or only checks the backup.
+async fn run(portal: &dyn Portal, config: &Config, path: &Path, args: &RestoreArgs) -> Result<()> {
+    let now = SystemClock.now();
+    let store = target::name(config);
     let master_keys = config.required_master_keys()?;
     let restorer = portal.restorer(config, &master_keys, now).ok_or_else(|| config.missing_master_key_error())?;
-    let command = Restore { portal, config, args: &args, master_keys, restorer, now };
 
-    // `--check` can run beside a running portal, so it first makes sure that its temporary file will not fill the disk.
-    let needed_bytes = if args.check { SCRATCH_BYTES_PER_BYTE * largest_backup(path) } else { 0 };
+    // A check or a copy can run beside a running portal, so first make sure that the temporary file will not fill the
+    // disk.
+    let needed_bytes = if args.check || config.is_copy { SCRATCH_BYTES_PER_BYTE * largest_backup(path) } else { 0 };
     let scratch = scratch::create(config, needed_bytes)?;
-    let source = Source::open(path, &command.restorer, scratch, args.partial, args.check, now)?;
+    let source = Source::open(path, &restorer, scratch, args.partial, args.check, now)?;
     let mut snapshot = source.read(args.at)?;
-    snapshot.is_move &= !args.discard_newer;
-    if args.at.is_some() && !args.discard_newer {
-        let earlier = std::mem::replace(&mut snapshot, source.read(None)?);
-        snapshot.take_vaults_from(&earlier)?;
-    }
+    snapshot.is_move &= !args.discard_newer && !config.is_copy;
+    let latest = args.at.filter(|_| args.discard_newer).and_then(|_| source.latest_values());
+    let command = Restore { portal, config, store: &store, args, master_keys, restorer, latest, now };
     if args.check {
         let report = command.plan(snapshot, None).await?.report;
         outln!("Accounts: {}. Vaults: {}.", report.accounts_from_backup, report.vaults_from_backup);
@@ -123,9 +160,10 @@ pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) ->
     postern_store::write_marker(&config.data_dir, &identity);
     config.store().chown_files()?;
 
-    print_report(&report, as_of);
-    if args.at.is_some() && !args.discard_newer {
-        outln!("--at was applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
+    if config.is_copy {
+        print_copy_report(&report, as_of, &store, &config.data_dir);
+    } else {
+        print_report(&report, as_of, &store);
     }
     Ok(())
 }
@@ -141,9 +179,13 @@ fn largest_backup(path: &Path) -> u64 {
 struct Restore<'a> {
     portal: &'a dyn Portal,
     config: &'a Config,
+    /// How messages refer to the store that is restored.
+    store: &'a str,
     args: &'a RestoreArgs,
     master_keys: Vec<MasterBytes>,
     restorer: Restorer,
+    /// The latest state in the backups and the journal, if the restore discards their changes after `--at`.
+    latest: Option<Values>,
     now: Timestamp,
 }
 
@@ -180,10 +222,10 @@ impl Restore<'_> {
             "the backup or the existing store {NEEDS_ORGANISATION}. Nothing was changed"
         );
         let mut has_own_changes = plan.report.has_diverged;
-        if let Some(store) = existing.filter(|_| !plan.report.used_newer_store) {
-            match plan.undone_changes(store, &self.restorer.backup_sealer()).await {
+        if (existing.is_some() || self.latest.is_some()) && !plan.report.used_newer_store {
+            match plan.undone_changes(existing, self.latest.as_ref(), &self.restorer.backup_sealer()).await {
                 Ok(changes) => {
-                    print_undone_changes(&changes);
+                    print_undone_changes(&changes, self.store);
                     has_own_changes |= changes.events().any(|event| event.actor.kind != ActorKind::System);
                 }
                 Err(error) => eprintln!("postern: the changes that this restore undoes cannot be listed: {error}"),
@@ -191,10 +233,10 @@ impl Restore<'_> {
         }
         if has_own_changes && !self.args.discard_newer {
             bail!(
-                "the existing store has data, but does not continue this backup: it belongs to another portal, or \
-                 was rolled back or emptied. Nothing was changed. To restore anyway, add --discard-newer. The \
-                 restore then saves a copy of the existing store and discards its changes, including those to vaults \
-                 and to the MFA API's users",
+                "that store has data, but does not continue this backup: it belongs to another portal or to a later \
+                 version of Postern, or was rolled back or emptied. Nothing was changed. To restore anyway, add \
+                 --discard-newer. The restore then saves that store and discards its changes, including those to \
+                 vaults and to the MFA API's users",
             );
         }
 
@@ -214,9 +256,7 @@ impl Restore<'_> {
             outln!("unreadable entries of activity logs that are left out: {}", plan.report.dropped_log_entries);
         }
         if old_store.is_some() && !plan.report.used_newer_store {
-            outln!(
-                "the backup replaces the existing store, except that accounts which were deleted there stay deleted"
-            );
+            outln!("the backup replaces {}, except that accounts which were deleted there stay deleted", self.store);
         }
 
         Ok(plan)
@@ -230,13 +270,10 @@ impl Restore<'_> {
         let as_of = snapshot.as_of;
         postern_store::check_no_instances(&*target).await?;
         let exists = !target.is_empty_except(&[], self.now).await?;
-        if exists && !self.args.replace {
-            bail!("the store is not empty: use --replace to restore over it, which keeps its newer data");
-        }
+        ensure!(!exists || self.args.replace, NOT_EMPTY);
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
 
-        let is_discarding = !plan.report.used_newer_store || self.args.at.is_some();
-        if exists && is_discarding && !self.args.no_save {
+        if exists && !plan.report.used_newer_store && !self.args.no_save {
             self.save(&*target).await.context(NOT_SAVED)?;
         }
 
@@ -246,15 +283,14 @@ impl Restore<'_> {
     }
 
     async fn save(&self, store: &dyn Store) -> Result<()> {
-        let dir = self.config.safety_copy_dir().join(DISCARDED_DIR);
+        let dir = self.config.safety_copy_dir().join(BEFORE_RESTORE);
         let backup = OfflineBackup::begin(store, self.restorer.backup_sealer(), self.now);
         let path = write_offline_backup(backup, &dir, self.now).await.with_context(|| dir.display().to_string())?;
-        outln!("the previous store is kept as {}", path.display());
+        outln!("the previous contents of {} are kept as {}", self.store, path.display());
 
-        // Upload the copy as well, because this command may run in a container whose files disappear when it exits.
-        if let Some(url) = self.config.backup.as_ref().and_then(|backup| backup.bucket.as_ref()) {
-            Bucket::open(url)?.subfolder(DISCARDED_DIR).copy(&dir).await.context("that file was not uploaded")?;
-            outln!("it is also in the folder {DISCARDED_DIR} of {url}");
+        let uploaded = safety_copy::upload(self.config, BEFORE_RESTORE).await;
+        if let Some(url) = uploaded.context("that file was not uploaded")? {
+            outln!("that file is also in {url}");
         }
         Ok(())
     }
@@ -266,11 +302,7 @@ impl Restore<'_> {
         let mut existing = None;
 
         if self.config.store().exists() {
-            ensure!(
-                self.args.replace,
-                "there is a store in {} (data_dir): use --replace to restore over it",
-                dir.display()
-            );
+            ensure!(self.args.replace, NOT_EMPTY);
             // Take the store's lock and release it at once, to fail early if the store is in use or belongs to another
             // user. The next line would otherwise mistake such a store for a damaged one.
             drop(EmbeddedStore::lock(dir)?);
@@ -280,6 +312,13 @@ impl Restore<'_> {
 
         let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await;
         if let Some(existing) = existing {
+            // A damaged queue must not prevent the restore.
+            if let Ok(plan) = &plan
+                && plan.report.used_newer_store
+                && let Err(error) = plan.keep_queued_jobs(&existing, &self.restorer.backup_sealer()).await
+            {
+                eprintln!("postern: left out: any emails and logouts that still wait in {}: {error}", self.store);
+            }
             existing.abandon();
         }
         let plan = plan?;
@@ -305,7 +344,7 @@ impl Restore<'_> {
                 let current = EmbeddedStore::path_in(dir);
                 let kept = current.with_added_extension(format!("replaced-{}", self.now.as_millis()));
                 std::fs::hard_link(current, &kept).context(NOT_SAVED)?;
-                outln!("the previous store is kept as {}", kept.display());
+                outln!("the previous contents of {} are kept as {}", self.store, kept.display());
             }
             std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(dir))?;
             File::open(dir)?.sync_all()?;
@@ -342,81 +381,5 @@ impl Restore<'_> {
 
         services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))
-    }
-}
-
-fn print_undone_changes(changes: &AuditDifference) {
-    match changes.events().len() {
-        0 => outln!("The audit log of the existing store shows no change that this restore undoes."),
-        AuditDifference::CAPACITY => {
-            outln!("This restore undoes the following changes, and earlier ones that are not listed:");
-        }
-        _ => outln!("This restore undoes the following changes:"),
-    }
-    for event in changes.events() {
-        outln!("{}", change_line(event));
-    }
-}
-
-fn print_report(report: &RestoreReport, as_of: Timestamp) {
-    outln!("Restored. All users must sign in again.");
-    if report.is_move {
-        outln!(
-            "Recovery codes, app passwords and HOTP counters are unchanged. Delete the backup that was made with \
-             --move."
-        );
-        return;
-    }
-    outln!("Every enabled account gets an email when the portal starts.");
-
-    let vaults_as_of = report.vaults_as_of.unwrap_or(as_of);
-    outln!("Vaults kept as they are in the newer store: {}", report.vaults_from_newer_store);
-    outln!("Vaults taken from the backup, as of {vaults_as_of}: {}", report.vaults_from_backup);
-    outln!("Records that stay deleted: {}", report.deleted_records);
-
-    if report.used_newer_store {
-        outln!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);
-        if report.accounts_from_backup > 0 || !report.records_from_backup.is_empty() {
-            outln!("Missing or unreadable in the newer store, and taken from the backup:");
-        } else if !report.repeats_restore {
-            outln!("API keys and their users were kept too. No revocation in that store was undone.");
-            return;
-        }
-        for address in &report.addresses_from_backup {
-            outln!("  account {}", address.normalized());
-        }
-        if let more @ 1.. = report.accounts_from_backup - report.addresses_from_backup.len() {
-            outln!("  more accounts: {more}");
-        }
-        for (kind, count) in &report.records_from_backup {
-            outln!("  {kind} records: {count}");
-        }
-    }
-    if report.repeats_restore {
-        outln!("That store was itself restored from a backup. Check that you have repeated the changes listed below.");
-    }
-
-    outln!(
-        "Accounts taken from the backup: {}. Their recovery codes, recovery links, invitation links, app passwords, \
-         admin tokens and trusted browsers are revoked.\n\
-         For everything taken from the backup, changes after {as_of} are lost (for a damaged record, see above):\n\
-         - Accounts that were disabled later are enabled again, and revoked roles are granted again.\n\
-         - End dates are as they were then, and so are the console passkeys.\n\
-         - Deleted accounts, removed or suspended methods, removed groups and replaced addresses may have come \
-         back.\n\
-         - An account that added its first second factor later can sign in with an email code alone.\n\
-         - Disabled, rotated or deleted API keys, their removed users, and used or revoked invitations may work \
-         again.\n\
-         - Suspended API keys may work again. Keys may have their former owner and permission to send email codes.\n\
-         - Removed applications, their replaced secrets, and OpenID Connect signing keys that were rotated are in \
-         use again.\n\
-         Repeat these changes before you start the portal, so that people who have left get no access and no email.\n\
-         `{}` shows the current state, as {}.",
-        report.accounts_from_backup,
-        launch::command("accounts list"),
-        if HAS_ORGANISATION { "do `api-keys list` and `apps list`" } else { "does `api-keys list`" }
-    );
-    if !report.used_newer_store {
-        outln!("Accounts that were created later are lost, and their addresses are free for sign-up.");
     }
 }

@@ -9,7 +9,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use itertools::Itertools as _;
-use postern_backup::{BackupSealer, History, INTERMEDIATE_RELEASE, Restorer, Scratch, Snapshot, pending_migrations};
+use postern_backup::{
+    BackupSealer, History, INTERMEDIATE_RELEASE, Restorer, Scratch, Snapshot, Values, pending_migrations,
+};
 use postern_backup_files::{
     Backup, BackupCatalog, Branch, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, is_same_lineage,
     parent_dir,
@@ -134,6 +136,11 @@ impl Source {
         Ok(snapshot)
     }
 
+    /// Returns the latest contents of the store that can be read, without reporting any problems.
+    pub fn latest_values(&self) -> Option<Values> {
+        self.backups.iter().find_map(|backup| Some(self.load(backup, None).ok()?.snapshot.values))
+    }
+
     /// Returns whether the replay has stopped at a gap in the journal, and a later backup has the changes beyond that
     /// gap. This is normal for manual, weekly and monthly backups, which are kept for longer than their journal files.
     fn is_superseded(&self, loaded: &Loaded) -> bool {
@@ -160,7 +167,8 @@ impl Source {
         };
         ensure!(
             self.backups[index].header.position.is_some(),
-            "--at needs a journal, which only the embedded store has"
+            "--at needs a journal, and {} was made without one",
+            self.backups[index].path.display()
         );
         Ok(&self.backups[index..])
     }
@@ -259,7 +267,7 @@ impl Loader {
         let replay = Replay { catalog: &self.catalog, history, backup: header, verify_hash };
         let ReplayOutcome { as_of, position, torn_bytes, error } = replay.apply(&values, at, self.now)?;
         let is_move = header.is_move && position == header.position;
-        let snapshot = Snapshot { values, as_of, position, is_move, vaults_as_of: None };
+        let snapshot = Snapshot { values, as_of, position, is_move };
         Ok(Loaded { snapshot, journal_error: error, torn_bytes })
     }
 

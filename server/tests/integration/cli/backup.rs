@@ -205,7 +205,7 @@ async fn restore_over_existing_store_requires_replace_flag() {
 }
 
 /// Returns an RFC 3339 timestamp strictly between all past and all future journal entries.
-fn checkpoint() -> String {
+pub fn checkpoint() -> String {
     let started_at = SystemClock.now();
     let next_tick = || Some(SystemClock.now()).filter(|now| *now > started_at + Duration::from_millis(1));
     let now = std::iter::repeat_with(next_tick).flatten().next().expect("time passes");
@@ -235,14 +235,13 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
         let found = empty.json(&["list"]);
         let factors = found.as_array().expect("a list").iter().map(|account| account["factors"].clone());
         assert_eq!(json!(factors.collect::<Vec<_>>()), accounts, "{at}: {output}");
+        assert_eq!(output.contains("factor.reset"), *at == before, "only undone changes are listed: {output}");
     }
-    // The whole journal is replayed by default. Revocations are kept even with `--at`.
-    for args in [&[][..], &["--at", &before]] {
-        let empty = Postern::without_store();
-        let (status, output) = restore(&empty, &dir, args);
-        assert_eq!((status, empty.json(&["list"])), (0, json!([])), "{output}");
-    }
-    let (status, output) = Postern::without_store().run(&["restore", &path, "--at", "2026-01-01T00:00:00Z"], &[], &[]);
+    // The whole journal is replayed by default.
+    let empty = Postern::without_store();
+    let (status, output) = restore(&empty, &dir, &[]);
+    assert_eq!((status, empty.json(&["list"])), (0, json!([])), "{output}");
+    let (status, output) = restore(&empty, &dir, &["--at", "2026-01-01T00:00:00Z", "--check"]);
     assert!(status == 1 && output.contains("no backup that was made before"), "{output}");
 
     // Corruption is detected, and a truncated entry ends the journal.
@@ -267,9 +266,10 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     assert!(status == 0 && output.contains("the last journal entry is incomplete"), "{output}");
     std::fs::write(&journal, original).expect("a file");
 
-    // Commands run while the server is stopped are not journalled.
-    postern.accounts(&["release-address", ADA]).expect("the command succeeds");
-    postern.accounts(&["invite", ADA]).expect("the command succeeds");
+    // Commands that run with backups turned off leave a gap in the journal.
+    for action in ["release-address", "invite"] {
+        assert_eq!(postern.run(&["accounts", action, ADA], &[("POSTERN_BACKUP_EVERY", "never")], &[]).0, 0);
+    }
     let invited = checkpoint();
     postern.process.start_again();
     postern.process.wait_for_line("backup made");
@@ -282,7 +282,7 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     backups.sort_by_key(|path| std::fs::metadata(path).and_then(|metadata| metadata.modified()).expect("a time"));
     assert_eq!(backups.len(), 2);
     std::fs::remove_file(&backups[1]).expect("a file");
-    let (status, output) = Postern::without_store().run(&["restore", &path, "--at", &invited], &[], &[]);
+    let (status, output) = Postern::without_store().run(&["restore", &path, "--at", &invited, "--check"], &[], &[]);
     assert!(status == 1 && output.contains("the journal has a gap between"), "{output}");
 }
 
@@ -374,4 +374,21 @@ async fn restore_over_diverged_store_requires_discard_newer_flag() {
 
     let (status, output) = restore(&postern, &file, &["--replace", "--discard-newer"]);
     assert_eq!((status, &postern.json(&["list"])[0]["factors"]), (0, &json!([])), "{output}");
+}
+
+#[tokio::test]
+async fn restore_over_the_store_of_a_later_version_requires_discard_newer_flag() {
+    for postern in [Postern::embedded().await, Postern::redis()] {
+        let postern = postern.with_account().await;
+        let file = back_up(&postern);
+        let store = postern.process.store().await;
+        store.put(postern_backup::version_key(), "99".into(), None, SystemClock.now()).await.expect("a store");
+        drop(store);
+
+        let (status, output) = restore(&postern, &file, &["--replace"]);
+        assert!(status == 1 && output.contains("--discard-newer"), "{output}");
+
+        let (status, output) = restore(&postern, &file, &["--replace", "--discard-newer"]);
+        assert_eq!(status, 0, "{output}");
+    }
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use postern_core::engine::records;
 use postern_core::model::{Timestamp, User};
-use postern_core::port::{Content, Key, Scope, Store, StoreError, StoredValue};
+use postern_core::port::{Cause, Checkpoint, Content, Key, Scope, Store, StoreError, StoredValue, checkpoints_key};
 use postern_identity::accounts::tables::{self, DELETIONS_LIMITS, USER};
 use postern_identity::audit::is_audit_key;
 use postern_identity::people::tables::is_derived;
@@ -20,7 +20,7 @@ use super::report::RestoreReport;
 use super::restorer::Restorer;
 use super::snapshot::{Snapshot, trim_audit_log};
 use crate::damage::placeholders;
-use crate::history::{Cause, Checkpoint, History, checkpoints_key};
+use crate::history::History;
 use crate::loss::loss_key;
 use crate::master_keys;
 use crate::scratch::{ValueKind, Values};
@@ -60,12 +60,7 @@ impl Restorer {
             history: History::from_log(&read_log(&backup, &checkpoints_key())?, snapshot.position),
             newer: backup.scratch.values(),
             backup,
-            keeps_newer_vaults: snapshot.vaults_as_of.is_none(),
-            report: RestoreReport {
-                is_move: snapshot.is_move && age < MAX_MIGRATION_AGE,
-                vaults_as_of: snapshot.vaults_as_of,
-                ..RestoreReport::default()
-            },
+            report: RestoreReport { is_move: snapshot.is_move && age < MAX_MIGRATION_AGE, ..RestoreReport::default() },
         };
         if let Some(replaced) = replaced
             && let Err(error) = merge.carry_over(replaced).await
@@ -97,7 +92,6 @@ struct Merge<'a> {
     deleted_accounts: Vec<Vec<u8>>,
     /// The history of the snapshot, or that of the existing store if the store is newer.
     history: History,
-    keeps_newer_vaults: bool,
     report: RestoreReport,
 }
 
@@ -119,7 +113,8 @@ impl Merge<'_> {
             return self.check_divergence(store, &history, is_closed).await;
         }
         if stamp.is_some_and(Stamp::is_newer) {
-            return Ok(());
+            // This version cannot read the records of a later one, so it cannot keep them.
+            return self.look_for_user_data(store).await;
         }
 
         let later = self.history.end().and_then(|end| history.checkpoints_after(end.checkpoint)).unwrap_or_default();
@@ -159,10 +154,11 @@ impl Merge<'_> {
             // numbers can rule that out.
             history.end().is_some_and(|end| end.position.is_some() && self.history.goes_beyond(end))
         };
-        if is_superseded {
-            return Ok(());
-        }
+        if is_superseded { Ok(()) } else { self.look_for_user_data(store).await }
+    }
 
+    /// Notes in the report whether a store that the restore would overwrite has any user data.
+    async fn look_for_user_data(&mut self, store: &dyn Store) -> Result<(), StoreError> {
         let mut scan = store.scan(Scope::Everything, self.restorer.now).await?;
         while !self.report.has_diverged
             && let Some(values) = scan.next().await?
@@ -178,7 +174,7 @@ impl Merge<'_> {
             for value in values {
                 if is_carried_over(&value.key) {
                     self.keep_newer(value)?;
-                } else if self.keeps_newer_vaults && is_vault_data(&value.key) {
+                } else if is_vault_data(&value.key) {
                     self.newer.insert(&value.key, &value.content)?;
                 }
             }
@@ -258,8 +254,7 @@ impl Merge<'_> {
 
     /// Drops the backup's values that were deleted in the newer store, or expired there.
     async fn drop_deleted(&mut self, store: &dyn Store) -> Result<(), StoreError> {
-        let with_vaults = self.keeps_newer_vaults;
-        let is_merged = |key: &Key| is_carried_over(key) || (with_vaults && record_kind(key) == VAULT);
+        let is_merged = |key: &Key| is_carried_over(key) || record_kind(key) == VAULT;
 
         for value in self.backup.select(|key| is_merged(key) && !is_audit_key(key)) {
             let StoredValue { key, content } = value?;

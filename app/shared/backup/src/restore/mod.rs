@@ -14,5 +14,5 @@ mod snapshot;
 pub(crate) use keys::vault_of;
 pub use plan::RestorePlan;
 pub use report::RestoreReport;
-pub use restorer::Restorer;
+pub use restorer::{Restorer, VaultPages};
 pub use snapshot::Snapshot;

@@ -5,6 +5,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{
     Commit, Content, Expect, Key, LogEntry, Operation, RecordChange, Scope, Store, StoreError, StoredValue, Tally,
+    checkpoints_key,
 };
 use postern_core::rules::limits::CEREMONY_LIFETIME;
 use postern_identity::accounts::tables::{self, USER};
@@ -14,8 +15,8 @@ use postern_identity::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES};
 
 use super::report::RestoreReport;
 use crate::backup::BackupSealer;
-use crate::history::checkpoints_key;
 use crate::open::restored_key;
+use crate::queued_jobs;
 use crate::scratch::{ValueKind, Values};
 use crate::service::Maintenance;
 use crate::tables::{demo_marker, organisation_marker};
@@ -41,24 +42,40 @@ impl RestorePlan {
         Ok(self.get(&organisation_marker(), ValueKind::Record)?.is_some())
     }
 
-    /// Returns the revocations and other lasting changes in the audit log of `store` that the restore would undo.
+    /// Returns the revocations and other lasting changes that the restore would undo. They come from the audit log of
+    /// the `replaced` store, and from that of the `latest` state in the backups if the restore stops earlier.
     pub async fn undone_changes(
         &self,
-        store: &dyn Store,
+        replaced: Option<&dyn Store>,
+        latest: Option<&Values>,
         sealer: &BackupSealer,
     ) -> Result<AuditDifference, StoreError> {
         let mut changes = AuditDifference::default();
-        let mut scan = store.scan(Scope::Everything, self.now).await?;
-        while let Some(values) = scan.next().await? {
-            for value in &values {
-                changes.add(value, &sealer.sealer, AuditEvent::is_lasting_change);
+        let mut add = |value: &StoredValue| changes.add(value, &sealer.sealer, AuditEvent::is_lasting_change);
+        if let Some(store) = replaced {
+            let mut scan = store.scan(Scope::Everything, self.now).await?;
+            while let Some(values) = scan.next().await? {
+                values.iter().for_each(&mut add);
             }
+        }
+        for value in latest.into_iter().flat_map(|latest| latest.select(is_audit_key)) {
+            add(&value?);
         }
 
         for value in self.parts.iter().flat_map(|part| part.select(is_audit_key)) {
             changes.subtract(&value?, &sealer.sealer);
         }
         Ok(changes)
+    }
+
+    /// Adds the jobs that are queued in `store`, such as emails. Call this if the plan will be written to another
+    /// store, which then replaces `store`.
+    pub async fn keep_queued_jobs(&self, store: &dyn Store, sealer: &BackupSealer) -> Result<(), StoreError> {
+        let [_, newer] = &self.parts;
+        while let Some(page) = queued_jobs::next_page(store, sealer, self.now).await? {
+            newer.extend(&page)?;
+        }
+        Ok(())
     }
 
     /// Writes the planned values to `store`, and removes everything else from it. Call
@@ -183,9 +200,10 @@ impl RestorePlan {
 }
 
 impl Maintenance {
-    /// Finishes a restore. This rebuilds the derived records, and queues again the background jobs that follow a change
-    /// to an account, since the job queue is not restored. Unless the restore is a move to another store, it also
-    /// queues a notice to every account, which is sent if the account is still enabled by then.
+    /// Finishes a restore. This rebuilds the derived records, and queues the jobs that were taken along from the old
+    /// store. An ordinary backup has no jobs, so it also queues again those that follow a change to an account. Unless
+    /// the restore is a move to another store, it queues a notice to every account, which is sent if the account is
+    /// still enabled by then.
     ///
     /// `as_of` is the time of the snapshot. `on_progress` is called with the number of steps done and the total.
     pub async fn complete_restore(
@@ -199,6 +217,8 @@ impl Maintenance {
         self.rebuild_accounts(&ids, |done| on_progress(done, 2 * accounts)).await?;
 
         let now = self.identity.backend.now();
+        queued_jobs::requeue(&*self.identity.backend.store, &self.backup_sealer(), now).await?;
+
         let mut done = accounts;
         for batch in ids.chunks(MAX_CONCURRENT_WRITES) {
             try_join_all(batch.iter().map(|id| self.queue_jobs(*id, report, as_of, now))).await?;
@@ -217,10 +237,7 @@ impl Maintenance {
 
         self.identity.editor.repeat_follow_up(id, &user, as_of).await?;
         if !report.is_move {
-            self.identity
-                .emails
-                .enqueue_restore_notice(key.untyped(), report.vaults_as_of.unwrap_or(as_of), now)
-                .await?;
+            self.identity.emails.enqueue_restore_notice(key.untyped(), as_of, now).await?;
         }
         Ok(())
     }

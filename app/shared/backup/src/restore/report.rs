@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_core::model::{EmailAddress, Timestamp};
+use postern_core::model::EmailAddress;
 
 /// The maximum number of entries in each list of a report.
 const MAX_LISTED: usize = 1_000;
@@ -18,10 +18,9 @@ pub struct RestoreReport {
     /// Whether the target store only looks newer than the snapshot, because it was itself restored from a backup
     /// without any newer data to merge. It may then lack revocations.
     pub repeats_restore: bool,
-    /// Whether the target store has diverged from the snapshot and holds user data that the restore would destroy.
+    /// Whether the target store holds user data that the restore would destroy, because the store has diverged from the
+    /// snapshot, or because a later version of Postern has written it.
     pub has_diverged: bool,
-    /// The time to which the vaults were rolled back, if they were.
-    pub vaults_as_of: Option<Timestamp>,
     pub accounts_from_newer_store: usize,
     /// The number of accounts that are taken from the backup. Any changes made to them after the snapshot are lost.
     pub accounts_from_backup: usize,

@@ -18,7 +18,7 @@ use crate::master_keys;
 use crate::scratch::{ValueKind, Values};
 
 /// Returns the store keys of a vault's storage pages, or `None` if its root record is unreadable.
-type VaultPages = fn(&Sealer, &Key, &[u8]) -> Option<Vec<Key>>;
+pub type VaultPages = fn(&Sealer, &Key, &[u8]) -> Option<Vec<Key>>;
 
 /// Plans a restore by merging a backup with the target store.
 pub struct Restorer {

@@ -1,5 +1,4 @@
-//! The contents of a backup. Its vaults, or any records that are damaged, can be replaced with those of an earlier
-//! backup.
+//! The contents of a backup. Any records that are damaged can be replaced with those of an earlier backup.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +8,7 @@ use postern_core::port::{Key, StoreError};
 use postern_identity::audit::{self, is_audit_key};
 use postern_identity::people::tables::is_derived;
 
-use super::keys::{is_vault_data, vault_of};
+use super::keys::vault_of;
 use crate::backup::BackupSealer;
 use crate::master_keys::has_keys_for;
 use crate::migrations::Migration;
@@ -24,9 +23,6 @@ pub struct Snapshot {
     pub position: Option<u64>,
     /// Whether the source store was frozen in order to move it to another store, so that no later changes exist.
     pub is_move: bool,
-    /// The time to which the vaults are rolled back, if they are. These older vaults then replace the newer ones in the
-    /// target store.
-    pub vaults_as_of: Option<Timestamp>,
 }
 
 impl Snapshot {
@@ -37,13 +33,6 @@ impl Snapshot {
     /// Fails if a step of a migration fails.
     pub fn migrate(&self, pending: &[Migration], sealer: &BackupSealer) -> Result<(), InternalError> {
         pending.iter().try_for_each(|migration| migration.apply(&self.values, &sealer.sealer, &*sealer.entropy))
-    }
-
-    /// Replaces the vaults with those of an earlier snapshot. This cannot undo a revocation, because vaults grant no
-    /// access to the portal.
-    pub fn take_vaults_from(&mut self, earlier: &Self) -> Result<(), StoreError> {
-        self.vaults_as_of = Some(earlier.as_of);
-        self.values.replace_from(&earlier.values, is_vault_data)
     }
 
     /// Returns the keys of the damaged records. If a master key is missing, the result is empty, because the records
