@@ -43,7 +43,7 @@ spec:
         - name: backups
           persistentVolumeClaim: { claimName: postern-upgrade }
 ---
-# Keeps the backup from before the migration, which is not uploaded to the bucket.
+# Keeps the backup from before the migration at hand for going back. The Job also uploads it to the bucket.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -17,30 +17,40 @@ use serde_json::json;
 use crate::loss::check_not_behind;
 use crate::output::outln;
 use crate::portal::Portal;
+use crate::safety_copy::{self, BEFORE_UPGRADE};
 use crate::{progress, scratch};
 
 /// Returns the folder for the backup that is made before an upgrade. It is a separate folder, so that `backup.keep`
 /// does not delete this backup.
 pub(crate) fn backup_dir(config: &Config) -> PathBuf {
-    config.safety_copy_dir().join("before-upgrade")
+    config.safety_copy_dir().join(BEFORE_UPGRADE)
 }
 
 const ADVICE: &str =
     "This version rejects some things that earlier versions allowed: read \"Upgrading\" in CHANGELOG.md.";
 
+const NOT_UPLOADED: &str = "the store was not upgraded, because its backup cannot be uploaded to backup.bucket; add \
+    --no-upload to keep the backup on this machine only";
+
 /// A finished upgrade.
 pub struct UpgradeReport {
     /// The backup that was made first. `None` if an earlier, interrupted upgrade had already made it.
     backup: Option<PathBuf>,
+    /// The folder in the bucket to which the backup was uploaded before the migration.
+    upload: Option<String>,
 }
 
-/// Runs [`upgrade_store`], rebuilds the indexes, and prints what it has done.
-pub(crate) async fn run(portal: &dyn Portal, config: &Config, prints_json: bool) -> Result<()> {
+/// Upgrades the store, rebuilds the indexes, and prints what it has done. If `uploads` is set and there is a bucket,
+/// the migration begins only when the backup is in that bucket.
+pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, prints_json: bool) -> Result<()> {
     ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
     let store = config.store().open().await?;
+    if config.is_deployment() {
+        store.check_replica_setting().await?;
+    }
 
     let spinner = progress::spinner("Upgrading");
-    let report = upgrade_store(config, &store, SystemClock.now()).await?;
+    let report = back_up_and_migrate(config, &store, uploads, SystemClock.now()).await?;
     if report.is_some() {
         let rebuilt = rebuild_indexes(portal, config, &store).await;
         rebuilt.context("the store was upgraded, but its indexes were not rebuilt; starting the portal does that")?;
@@ -48,12 +58,16 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, prints_json: bool)
     drop(spinner);
 
     let is_upgraded = report.is_some();
-    let backup = report.and_then(|report| report.backup).map(|path| path.display().to_string());
+    let (backup, upload) = report.map_or((None, None), |report| (report.backup, report.upload));
+    let backup = backup.map(|path| path.display().to_string());
 
     if prints_json {
-        outln!("{}", json!({ "upgraded": is_upgraded, "backup": backup }));
+        outln!("{}", json!({ "upgraded": is_upgraded, "backup": backup, "upload": upload }));
     } else if let Some(backup) = backup {
         outln!("Upgraded. To go back, use the previous version to restore {backup}");
+        if let Some(url) = upload {
+            outln!("That backup is also in {url}");
+        }
     } else if is_upgraded {
         outln!("Upgraded.");
     } else {
@@ -73,12 +87,37 @@ async fn rebuild_indexes(portal: &dyn Portal, config: &Config, store: &OpenStore
     Ok(services.maintenance.rebuild_if_needed().await?)
 }
 
-/// Upgrades the store, or finishes an interrupted upgrade. Returns `None` if it needs neither.
+/// Upgrades the store when the portal starts, or finishes an interrupted upgrade. Returns `None` if it needs neither.
+/// The backup is uploaded in the background, because a start never waits for the bucket.
 ///
 /// # Errors
 ///
 /// Fails if an instance is running, the store cannot be opened or written, or the backup cannot be made.
 pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timestamp) -> Result<Option<UpgradeReport>> {
+    let report = back_up_and_migrate(config, open_store, false, now).await?;
+    if report.is_some() {
+        tokio::spawn(upload_and_log(config.clone()));
+    }
+    Ok(report)
+}
+
+async fn upload_and_log(config: Config) {
+    match safety_copy::upload(&config, BEFORE_UPGRADE).await {
+        Ok(Some(url)) => tracing::info!(url, "the backup from before the upgrade was uploaded"),
+        Ok(None) => {}
+        Err(error) => {
+            let dir = backup_dir(&config);
+            tracing::error!(%error, dir = %dir.display(), "cannot upload the backup from before the upgrade");
+        }
+    }
+}
+
+async fn back_up_and_migrate(
+    config: &Config,
+    open_store: &OpenStore,
+    uploads: bool,
+    now: Timestamp,
+) -> Result<Option<UpgradeReport>> {
     let store = &*open_store.store();
     check_build(store, HAS_ORGANISATION, now).await?;
     let keys = config.existing_master_keys()?;
@@ -94,13 +133,16 @@ pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timesta
     let scratch = scratch::create(config, 0)?;
     tracing::info!(from = upgrade.next_migration().from, to = STORE_VERSION, "upgrading the store");
 
-    let mut backup = None;
+    let (mut backup, mut upload) = (None, None);
     if !upgrade.has_begun() {
         let dir = backup_dir(config);
         let path = write_offline_backup(upgrade.backup(), &dir, now).await.with_context(|| {
             format!("the store was not upgraded, because it cannot be backed up to {}", dir.display())
         })?;
         tracing::info!(path = %path.display(), "the store was backed up for its upgrade");
+        if uploads {
+            upload = safety_copy::upload(config, BEFORE_UPGRADE).await.context(NOT_UPLOADED)?;
+        }
         backup = Some(path);
     }
 
@@ -110,5 +152,5 @@ pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timesta
     upgrade.finish(&scratch).await.context("the upgrade is unfinished")?;
 
     tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");
-    Ok(Some(UpgradeReport { backup }))
+    Ok(Some(UpgradeReport { backup, upload }))
 }

@@ -7,6 +7,8 @@ use axum::Router;
 use axum::routing::get;
 use http::StatusCode;
 use postern_admin::checks::Check;
+use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 use tempfile::{NamedTempFile, TempDir};
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::{RedisServer, free_port};
@@ -25,7 +27,7 @@ fn objects(list: &str) -> BTreeMap<String, u64> {
 }
 
 /// Starts an S3 server with the bucket `company`, and returns its URL.
-fn start_s3() -> (String, ChildGuard) {
+pub(super) fn start_s3() -> (String, ChildGuard) {
     let port = free_port().to_string();
     let moto = ChildGuard::start(Command::new(tool("moto/bin/python")).args(["-m", "moto.server", "--port", &port]));
 
@@ -34,7 +36,7 @@ fn start_s3() -> (String, ChildGuard) {
     (server, moto)
 }
 
-fn download_bucket(server: &str) -> TempDir {
+pub(super) fn download_bucket(server: &str) -> TempDir {
     let dir = tempfile::tempdir().expect("a directory");
     let path = dir.path().to_str().expect("a path");
     let credentials = ["--aws-sigv4", "aws:amz:eu-central-1:s3", "--user", "key:secret"];
@@ -64,7 +66,7 @@ fn serve_until_uploaded(process: &mut Process) {
 }
 
 /// Configures a portal that uploads backups to `server`. Also returns the AWS secret key file.
-fn with_bucket(server: &str) -> (Process, NamedTempFile) {
+pub(super) fn with_bucket(server: &str) -> (Process, NamedTempFile) {
     let key = NamedTempFile::new().expect("a file");
     std::fs::write(key.path(), "secret\n").expect("written");
     let portal = Process::new(&[
@@ -209,4 +211,50 @@ fn new_machine_and_snapshot_are_behind_the_journal_in_the_bucket() {
     new.stop();
     serve_until_uploaded(&mut new);
     assert!(!new.doctor().has_problem(Check::DataLoss));
+}
+
+/// Gives the store of a stopped portal the previous version, so that it needs an upgrade.
+async fn make_outdated(portal: &Process) {
+    let previous = (postern_backup::STORE_VERSION - 1).to_string();
+    let store = portal.store().await;
+    store.put(postern_backup::version_key(), previous.into(), None, SystemClock.now()).await.expect("a store");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn upgrade_begins_only_when_its_backup_is_in_the_bucket() {
+    let (server, _moto) = start_s3();
+    let redis = RedisServer::start();
+    let (mut portal, _key) = with_bucket(&server);
+    portal.set("POSTERN_REDIS_URL", &redis.url());
+    serve_until_uploaded(&mut portal);
+    make_outdated(&portal).await;
+
+    let missing_bucket = ["upgrade", "--backup-bucket", "s3://missing"];
+    let refused = portal.command(&missing_bucket).output().expect("the binary is built");
+    assert!(
+        !refused.status.success() && String::from_utf8_lossy(&refused.stderr).contains("--no-upload"),
+        "{refused:?}"
+    );
+
+    succeed(&portal, &["upgrade"]);
+    assert!(curl(&[&format!("{server}/company?list-type=2")]).contains("mfa/before-upgrade/postern-"));
+
+    make_outdated(&portal).await;
+    succeed(&portal, &[&missing_bucket[..], &["--no-upload"]].concat());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn start_that_upgrades_the_embedded_store_uploads_the_backup() {
+    let (server, _moto) = start_s3();
+    let (mut portal, _key) = with_bucket(&server);
+    serve_until_uploaded(&mut portal);
+    make_outdated(&portal).await;
+
+    portal.start_again();
+
+    let is_upload = |line: &str| line.contains("the backup from before the upgrade was uploaded");
+    if !portal.output_lines().iter().any(|line| is_upload(line)) {
+        while !is_upload(&portal.wait_for_line("upload")) {}
+    }
+    assert!(curl(&[&format!("{server}/company?list-type=2")]).contains("mfa/before-upgrade/postern-"));
 }
