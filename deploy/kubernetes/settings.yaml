@@ -22,9 +22,6 @@ data:
   # How many seconds a terminating pod keeps serving. It receives requests until every ingress controller has removed
   # its endpoint, and Traefik first waits for the readiness probe to fail twice, which takes up to 10 seconds.
   POSTERN_DRAIN: "20"
-  # Each write waits for one Redis replica. Run two replicas, so that either can fail. If your Redis has no replicas,
-  # remove this setting.
-  POSTERN_REDIS_WAIT_REPLICAS: "1"
   # The local backups disappear with the pod, so only their copies in the bucket last.
   POSTERN_BACKUP_DIR: /data/backups
   POSTERN_BACKUP_EVERY: 1h

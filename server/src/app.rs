@@ -15,14 +15,13 @@ use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
 use postern_admin::{AdminAuthenticator, LogFilters, StatusCredentials};
 use postern_app::Services;
 use postern_backup::{OpenError, StoreState, Timekeeper};
-use postern_backup_files::{BackupDirectory, BackupHealth, BackupSchedule, BackupSource, VaultReader};
+use postern_backup_files::{BackupDirectory, BackupHealth, BackupSchedule, BackupSource};
 use postern_checks::{Checker, Serving};
 use postern_cli::CommandServices;
 use postern_config::{AdminCredentials, CertificateSource, Config, HAS_ORGANISATION, Mail};
-use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus, StoredValue};
+use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus};
 use postern_core::seal::MasterBytes;
 use postern_edge::headers;
 use postern_edge::health::{Health, StoreHealth};
@@ -40,13 +39,14 @@ use postern_quorum::Streams;
 use postern_sign_in::factors::{self, FactorModule};
 use postern_store::OpenStore;
 use postern_tasks::{Poller, Tasks, audit, clock, upkeep};
-use postern_vault::{Vaults, sweep_vaults};
+use postern_vault::{VaultRepository, Vaults, sweep_vaults};
 use postern_web::session::SessionLoader;
 use postern_web::ui::factor::FactorCatalog;
 use tokio::net::TcpListener;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
+use crate::access_records::decides_access;
 use crate::organisation::{self, Listeners};
 use crate::router::{self, RouterConfig};
 
@@ -85,6 +85,7 @@ pub struct App {
     pub(crate) mail: Arc<ReloadableTransport>,
     pub(crate) process: Arc<dyn Process>,
     backup_health: Arc<BackupHealth>,
+    backups: Option<Arc<BackupSchedule>>,
     listener: Listener,
     tasks: Tasks,
 }
@@ -103,9 +104,9 @@ impl App {
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.internal_hosts)?;
 
         let mut store = config.store().open_with_retry().await?;
-        // Warn about risky Redis setups only on a real deployment, because a demo or a portal on localhost needs no
-        // replicas. `postern doctor` still gives this advice everywhere.
-        if !config.is_demo() && !config.public_origin.is_loopback() {
+        // A demo or a portal on localhost runs on any Redis. `postern doctor` still gives its advice everywhere.
+        if config.is_deployment() {
+            store.require_durability().await?;
             store.log_risks().await;
         }
         if config.metrics_address.is_some() {
@@ -159,7 +160,7 @@ impl App {
             backups: Arc::clone(&backup_health),
             certificate: config.tls.is_some().then(|| certificate.clone()),
         };
-        let checker = Arc::new(command_services(config, &services).into_checker(config, store.clone(), Some(serving)));
+        let checker = Arc::new(command_services(config, &services, &store).into_checker(config, Some(serving)));
         tasks.add(Arc::clone(&checker).run_scrubs());
 
         let logger = platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log));
@@ -184,6 +185,7 @@ impl App {
             mail,
             process,
             backup_health,
+            backups: None,
             listener,
             tasks,
         };
@@ -193,7 +195,7 @@ impl App {
         if let Some(address) = config.metrics_address {
             app.set_up_metrics(address, checker, platform.logger).await?;
         }
-        app.organisation = organisation::start_tasks(config, &app.services, &mut app.tasks).await?;
+        app.organisation = organisation::start_tasks(config, &app.services, &app.store, &mut app.tasks).await?;
         Ok(app)
     }
 
@@ -250,15 +252,12 @@ impl App {
     ///
     /// Fails if the journal cannot be started.
     pub async fn start_backups(&mut self, config: &Config) -> Result<()> {
-        let Self { services, store, tasks, .. } = self;
+        let source = backup_source(config, &self.services, &self.store);
         let health = Arc::clone(&self.backup_health);
-        let backups =
-            BackupSchedule::new(config.backup.clone(), store, backup_source(config, services), health).await?;
-        // Add the checkpoint only after the journal has started, so that the journal records it.
-        if let last_commit @ Some(_) = store.last_commit() {
-            services.maintenance.add_checkpoint(last_commit).await;
+        self.backups = Box::pin(BackupSchedule::start(config.backup.as_ref(), source, health)).await?.map(Arc::new);
+        if let Some(backups) = self.backups.clone() {
+            self.tasks.add(backups.run());
         }
-        tasks.add(backups.run());
         Ok(())
     }
 
@@ -305,9 +304,9 @@ impl App {
         Ok(())
     }
 
-    /// Starts to maintain the *settled time*, which follows a jump of the clock only after the jump has lasted for a
-    /// while. Old data is deleted by the settled time, so that a wrong clock cannot destroy it. If this is not called,
-    /// the portal trusts its clock.
+    /// Starts to maintain the *settled time*, which catches up with a jump of the clock only slowly. Old data is
+    /// deleted by the settled time, so that a wrong clock cannot destroy it. If this is not called, the portal trusts
+    /// its clock.
     pub(crate) async fn keep_settled_time(&mut self) {
         let timekeeper = Timekeeper::load(self.services.backend.clone(), &self.services.audit).await;
         clock::schedule(&mut self.tasks, timekeeper);
@@ -342,6 +341,11 @@ impl App {
         upkeep::finish(&self.services.upkeep).await;
         audit::finish(&self.services.audit).await;
         self.store.flush().await;
+        if let Some(backups) = &self.backups
+            && let Err(error) = backups.finish().await
+        {
+            tracing::error!(%error, "the last changes could not be backed up");
+        }
         Ok(())
     }
 }
@@ -421,11 +425,12 @@ async fn open_services(
     due_lanes: Arc<DueLanes>,
 ) -> Result<Arc<Services>> {
     // Refuse to start if the embedded store is behind its backups. A portal on Redis only reports such a loss, because
-    // a failover must not stop it.
+    // a copy of the portal may have written those backups.
     if !config.store().is_shared() {
         postern_cli::check_not_behind(config, &*store.store(), keys).await?;
     }
     store.set_fence(&postern_backup::version_key(), postern_backup::current_stamp());
+    store.set_access_records(decides_access);
 
     let adapters = Adapters {
         store: store.store(),
@@ -456,7 +461,7 @@ async fn open_services(
 /// # Errors
 ///
 /// Fails if the store is unavailable or empty, or if the master key is missing or wrong.
-pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
+pub async fn open_for_command(config: &Config) -> Result<(Arc<Services>, OpenStore)> {
     let keys = config.required_master_keys()?;
     let store = config.store().open().await?;
     let now = SystemClock.now();
@@ -468,7 +473,7 @@ pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     // Complete an upgrade or a restore that was interrupted. A failure is only logged, so that it cannot prevent a
     // backup.
     best_effort("rebuild", services.maintenance.rebuild_if_needed().await);
-    Ok(services)
+    Ok((services, store))
 }
 
 /// Like [`open_for_command`], but uses an already open store.
@@ -493,7 +498,7 @@ pub(crate) async fn open_services_on_store(
 }
 
 /// Returns the services that commands use.
-pub(crate) fn command_services(config: &Config, services: &Services) -> CommandServices {
+pub(crate) fn command_services(config: &Config, services: &Services, store: &OpenStore) -> CommandServices {
     CommandServices {
         backend: services.backend.clone(),
         admin: services.admin.clone(),
@@ -501,29 +506,18 @@ pub(crate) fn command_services(config: &Config, services: &Services) -> CommandS
         maintenance: services.maintenance.clone(),
         organisation: organisation::command_services(services),
         upkeep: services.upkeep.clone(),
-        backup: backup_source(config, services),
+        backup: backup_source(config, services, store),
         backup_bucket: config.backup.as_ref().and_then(|backup| backup.bucket.clone()),
     }
 }
 
-fn backup_source(config: &Config, services: &Services) -> BackupSource {
-    let vaults = StoredVaults(Vaults::new(services.backend.clone()));
+fn backup_source(config: &Config, services: &Services, store: &OpenStore) -> BackupSource {
     let maintenance = services.maintenance.clone();
     let directory = config
         .backup
         .as_ref()
         .map(|backup| BackupDirectory { path: backup.dir.clone(), maintenance: maintenance.clone() });
-    BackupSource { maintenance, vaults: Arc::new(vaults), directory }
-}
-
-/// Lets backups read the vaults.
-struct StoredVaults(Vaults);
-
-#[async_trait::async_trait]
-impl VaultReader for StoredVaults {
-    async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError> {
-        self.0.repository.with_pages(values).await
-    }
+    BackupSource { maintenance, store: store.clone(), vault_pages: VaultRepository::page_keys, directory }
 }
 
 pub(crate) fn factor_modules(config: &Config, platform: &Platform) -> FactorCatalog {

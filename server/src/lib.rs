@@ -20,6 +20,7 @@
 //!
 //! Tests are in `server/tests` and `end2end`.
 
+mod access_records;
 pub mod app;
 #[cfg_attr(not(feature = "organisation"), path = "no_organisation.rs")]
 pub mod organisation;

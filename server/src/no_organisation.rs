@@ -12,6 +12,7 @@ use postern_app::Services;
 use postern_cli::OrganisationServices;
 use postern_config::Config;
 use postern_edge::network::Proxies;
+use postern_store::OpenStore;
 use postern_tasks::Tasks;
 use postern_web::api::ApiRouter;
 use postern_web::ui::{Site, SiteOrganisation};
@@ -28,7 +29,7 @@ pub(crate) async fn reload(_: &Config, _: &Services) -> Result<()> {
     Ok(())
 }
 
-pub(crate) async fn start_tasks(_: &Config, _: &Services, _: &mut Tasks) -> Result<Listeners> {
+pub(crate) async fn start_tasks(_: &Config, _: &Services, _: &OpenStore, _: &mut Tasks) -> Result<Listeners> {
     Ok(Listeners {})
 }
 

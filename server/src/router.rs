@@ -132,6 +132,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let api = api(&dependencies);
     let RouterConfig { sessions, vaults, health, process, operators, requests_per_network, .. } = dependencies;
 
+    let store = health.store.open_store().cloned();
     let proxies = Proxies::new(&config.trusted_proxies);
     let vault = config.settings.features.vault;
     let routes: ApiRouter<Site> = unless_off(vault, postern_vault::api::routes().with_state(vaults.clone()))
@@ -162,6 +163,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         .with_state(site.clone());
 
     Edge::new(config, site, sessions, services.mfa_api.clone(), proxies, requests_per_network, large_body_paths)
+        .closed_by(store)
         .wrap(routes)
 }
 

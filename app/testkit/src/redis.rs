@@ -159,6 +159,13 @@ impl RedisServer {
         server
     }
 
+    /// Turns on the append-only file, which a portal on a public origin needs. It stays on after a restart.
+    pub fn enable_append_only_file(&mut self) {
+        assert_eq!(self.cli(&["config", "set", "appendonly", "yes"]), "OK");
+        self.await_info("persistence", "aof_rewrite_in_progress:0");
+        self.options.extend(["--appendonly", "yes"].map(String::from));
+    }
+
     pub fn port(&self) -> u16 {
         self.port
     }

@@ -138,7 +138,10 @@ impl Setup {
     }
 
     pub async fn start(self, instances: usize) -> Deployment {
-        let Self { store, process, mail, redis } = self;
+        let Self { store, process, mail, mut redis } = self;
+        if process.config().is_deployment() {
+            redis.iter_mut().for_each(RedisServer::enable_append_only_file);
+        }
         let mut server = Server::start(&mut process.command(&[]), process.address).await;
         for _ in 1..instances {
             let address = SocketAddr::from(([127, 0, 0, 1], free_port()));

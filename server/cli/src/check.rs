@@ -1,7 +1,5 @@
 //! Probes of the store and the mail server. They change nothing, and can run beside a running portal.
 
-use std::io;
-use std::path::Path;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, anyhow, bail};
@@ -9,6 +7,7 @@ use postern_backup::{MIGRATIONS, OpenError, StoreState, Upgrade};
 use postern_config::HAS_ORGANISATION;
 use postern_config::{Config, Mail};
 use postern_core::port::{Clock as _, StoreError};
+use postern_platform::files::check_writable;
 use postern_platform::{SystemClock, SystemEntropy};
 
 use super::commands::{Connection, Request};
@@ -43,6 +42,9 @@ pub async fn probe_store(config: &Config) -> Result<String> {
     let reason = |error: StoreError| anyhow!(error.into_reason());
     store.ping().await.map_err(reason)?;
     open_store.self_test().await.map_err(reason)?;
+    if config.is_deployment() {
+        open_store.require_durability().await?;
+    }
 
     let now = SystemClock.now();
     postern_backup::check_build(store, HAS_ORGANISATION, now).await?;
@@ -108,14 +110,4 @@ pub async fn probe_mail(config: &Config) -> Result<String> {
     let server = &settings.server;
     let from = &settings.from.email;
     Ok(format!("{}:{} accepts emails from {from}", server.host, server.port))
-}
-
-/// Checks that this user could create or write to `dir`, by creating a file and deleting it at once.
-pub(super) fn check_writable(dir: &Path) -> io::Result<()> {
-    // Find the nearest path that exists, without following symbolic links. A dangling link, such as one to an unmounted
-    // volume, then makes the check fail instead of being skipped.
-    let existing = dir.ancestors().find(|path| path.symlink_metadata().is_ok()).unwrap_or_else(|| Path::new("."));
-    let probe = existing.join(format!(".postern-check-{}", std::process::id()));
-    std::fs::OpenOptions::new().write(true).create_new(true).open(&probe)?;
-    std::fs::remove_file(probe)
 }

@@ -17,10 +17,10 @@ settings! {
         prefix: String = setting("redis.prefix", RedisSettings::DEFAULT_PREFIX, parse_prefix),
         /// How long to wait for Redis at startup: 0s to 1h.
         start_wait: Duration = setting("redis.start_wait", "60s", duration(0..=3600, "s")),
-        /// Number of Redis replicas that must acknowledge each write, so that a failover cannot lose it: 0 to 10. A
-        /// request fails if too few replicas acknowledge its write within a second. For high availability, set this to
-        /// 1 and run two replicas.
-        wait_replicas: u32 = setting("redis.wait_replicas", "0", integer(0..=10)),
+        /// Number of Redis replicas that must acknowledge each write within a second, so that a failover cannot lose
+        /// it: 0 to 10. By default, writes wait for one replica if Redis has any. Set this to 0 after you have removed
+        /// all replicas for good.
+        wait_replicas: Option<u32> = optional("redis.wait_replicas", integer(0..=10)),
         /// PEM file with the CA certificates to trust for Redis, instead of the system's CA certificates.
         ca_file: Option<PathBuf> = optional("redis.ca_file", parse::file),
         /// PEM file with a client certificate and its chain, if Redis requires a client certificate.

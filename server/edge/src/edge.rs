@@ -9,11 +9,11 @@ use std::time::{Duration, Instant};
 
 use axum::Router;
 use axum::extract::{MatchedPath, Request};
-use axum::response::Response;
+use axum::response::{IntoResponse as _, Response};
 use axum::routing::Route;
 use futures::FutureExt as _;
 use http::request::Parts;
-use http::{HeaderValue, Method, Uri, header};
+use http::{HeaderValue, Method, StatusCode, Uri, header};
 use metrics::{counter, histogram};
 use postern_config::{Config, ConnectionLimits, PublicOrigin};
 use postern_core::model::Network;
@@ -23,10 +23,10 @@ use postern_listener::{FORWARD_AUTH_PATHS, InFlight};
 use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
 use postern_platform::telemetry::request_id::{self, RequestId};
-use postern_store::Reads;
+use postern_store::{OpenStore, Reads};
 use postern_web::api::set_retry_after;
 use postern_web::session::{LazySession, SessionLoader, site_data};
-use postern_web::ui::Site;
+use postern_web::ui::{Assets, Site};
 use tower::layer::layer_fn;
 use tower::{ServiceExt as _, service_fn};
 use tracing::Instrument as _;
@@ -39,7 +39,7 @@ use super::guard::Guard;
 use super::network::Proxies;
 use super::run_to_completion::RunToCompletion;
 use super::{headers, language, replication};
-use crate::health;
+use crate::{health, proxy_report};
 
 pub struct Edge {
     site: Site,
@@ -54,6 +54,8 @@ pub struct Edge {
     large_body_paths: Vec<String>,
     large_bodies: LargeBodyLimiter,
     has_metrics: bool,
+    /// The store that closes the portal if it loses changes to accounts.
+    store: Option<OpenStore>,
 }
 
 /// The facts about a request that are still needed after its handler has consumed it.
@@ -93,7 +95,14 @@ impl Edge {
             large_body_paths,
             large_bodies: LargeBodyLimiter::default(),
             has_metrics: config.metrics_address.is_some(),
+            store: None,
         }
+    }
+
+    /// Answers with status 503 while `store` keeps the portal [closed](OpenStore::unless_closed).
+    #[must_use]
+    pub fn closed_by(self, store: Option<OpenStore>) -> Self {
+        Self { store, ..self }
     }
 
     /// Wraps every route of `router`, and its fallback, in this middleware.
@@ -155,7 +164,8 @@ impl Edge {
                 let was_pending = !summary.is_forward_auth && site_data::is_pending(&parts.headers, is_https);
 
                 let dispatch = pin!(self.dispatch(&summary, parts, &mut body, route, handlers));
-                let response = i18n::scope(locale, self.observe(&summary, self.confirm(&summary, dispatch)));
+                let confirmed = pin!(self.confirm(&summary, dispatch));
+                let response = i18n::scope(locale, self.observe(&summary, self.unless_closed(&summary, confirmed)));
                 let mut response = with_request_origin(origin.map(PublicOrigin::to_string), response).await;
                 site_data::carry_over(&mut response, was_pending, is_https);
                 response
@@ -195,6 +205,20 @@ impl Edge {
         response.headers_mut().insert(request_id::HEADER, id.into_header());
         summary.log(&response);
         response
+    }
+
+    /// Runs `dispatch`, unless the portal is closed. The health checks stay open so that no orchestrator replaces the
+    /// instance, and so does what `doctor` and the error page need.
+    async fn unless_closed(
+        &self,
+        summary: &Summary,
+        dispatch: impl Future<Output = Result<Response, Response>>,
+    ) -> Result<Response, Response> {
+        let path = summary.uri.path();
+        let stays_open =
+            health::PATHS.contains(&path) || path == proxy_report::PATH || path.starts_with(Assets::PREFIX);
+        let Some(store) = self.store.as_ref().filter(|_| !stays_open) else { return dispatch.await };
+        store.unless_closed(dispatch).await.unwrap_or_else(|| Err(StatusCode::SERVICE_UNAVAILABLE.into_response()))
     }
 
     /// Runs `dispatch`. If its response [reports a change](replication) to the client, delays that response until the

@@ -53,6 +53,11 @@ impl StoreHealth {
         Self { store: Some(store), ..self }
     }
 
+    /// Returns the store that was passed to [`Self::with_shards_of`].
+    pub const fn open_store(&self) -> Option<&OpenStore> {
+        self.store.as_ref()
+    }
+
     async fn probe(&self) -> Result<(), NotReady> {
         self.maintenance.check_readiness().await?;
         if let Some(store) = &self.store {

@@ -13,7 +13,7 @@ use postern_core::port::{Clock, IndexRange, Key, SessionRecords, Store, StoreErr
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
 use super::marker::marker_path;
-use super::redis::{Poll, RedisSessionRecords, RedisSettings, RedisStore, Rollback};
+use super::redis::{JournalFeed, Poll, RedisSessionRecords, RedisSettings, RedisStore, Rollback};
 use super::timed::{TimedSessionRecords, TimedStore};
 
 /// How often the embedded store removes expired rows and flushes deferred writes.
@@ -87,6 +87,7 @@ impl<'a> StoreConfig<'a> {
         };
         let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
         redis.check_key_names().await?;
+        redis.primaries.load_replicas().await?;
         Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
     }
 
@@ -141,6 +142,55 @@ impl OpenStore {
         if let Adapter::Redis(redis) = &self.adapter {
             redis.set_fence(key, value);
         }
+    }
+
+    /// Tells the store which records decide who gets in. If Redis loses a confirmed change to one of them, the portal
+    /// [closes](Self::unless_closed).
+    pub fn set_access_records(&self, decides_access: fn(&Key) -> bool) {
+        if let Adapter::Redis(redis) = &self.adapter {
+            redis.set_access_records(decides_access);
+        }
+    }
+
+    /// Returns the answer to a request, or `None` if the portal is *closed*: it admits nobody, because a
+    /// [rollback](Self::rollback) has lost a change to an [access record](Self::set_access_records). This normally
+    /// takes no round trip.
+    pub async fn unless_closed<F: Future>(&self, answer: F) -> Option<F::Output> {
+        if self.is_closed().await {
+            return None;
+        }
+        let answer = answer.await;
+        // Check again, because Redis may have come back with older data while the request was being answered.
+        (!self.is_closed().await).then_some(answer)
+    }
+
+    async fn is_closed(&self) -> bool {
+        match &self.adapter {
+            Adapter::Embedded(_) => false,
+            Adapter::Redis(redis) => redis.may_have_lost_access_change().await,
+        }
+    }
+
+    /// Checks that the default of `redis.wait_replicas` suits this Redis, unless the setting is given.
+    ///
+    /// # Errors
+    ///
+    /// Fails with the choices that the operator has.
+    pub async fn check_replica_setting(&self) -> Result<(), OpenError> {
+        let Adapter::Redis(redis) = &self.adapter else { return Ok(()) };
+        Box::pin(redis.primaries.check_replica_setting()).await
+    }
+
+    /// Checks that the store keeps confirmed writes through a crash or a failover, as a public portal needs. From then
+    /// on, the store's health check fails if Redis stops keeping them.
+    ///
+    /// # Errors
+    ///
+    /// Fails if Redis has neither an append-only file nor a replica, and as [`Self::check_replica_setting`] does.
+    pub async fn require_durability(&self) -> Result<(), OpenError> {
+        let Adapter::Redis(redis) = &self.adapter else { return Ok(()) };
+        Box::pin(redis.primaries.require_persistence()).await?;
+        self.check_replica_setting().await
     }
 
     pub async fn status(&self) -> StoreStatus {
@@ -245,12 +295,20 @@ impl OpenStore {
         }
     }
 
-    /// Returns the number of the last commit with journaled changes. `None` for Redis, which has no journal.
-    pub fn last_commit(&self) -> Option<u64> {
-        match &self.adapter {
-            Adapter::Embedded(store) => store.reader.last_commit(),
-            Adapter::Redis(_) => None,
-        }
+    /// Returns whether the store is Redis, which several processes can use at the same time.
+    pub fn is_shared(&self) -> bool {
+        matches!(self.adapter, Adapter::Redis(_))
+    }
+
+    /// Returns a feed of the changes that any process makes to Redis. The embedded store has none, and passes its
+    /// changes to a [log](Self::record_changes) instead.
+    ///
+    /// # Errors
+    ///
+    /// Fails if Redis is unavailable.
+    pub async fn journal_feed(&self) -> Result<Option<JournalFeed>, StoreError> {
+        let Adapter::Redis(redis) = &self.adapter else { return Ok(None) };
+        JournalFeed::follow(redis).await.map(Some)
     }
 
     /// Registers `log` to receive the embedded store's changes. Does nothing for Redis.

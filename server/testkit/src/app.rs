@@ -164,6 +164,8 @@ impl TestApp {
             ("POSTERN_ACCOUNTS_DOMAINS".to_owned(), "example.org".to_owned()),
             ("POSTERN_SIGN_UP".to_owned(), "open".to_owned()),
             ("POSTERN_PORTAL_FRONT".to_owned(), "walkthrough".to_owned()),
+            // A backup would read and write the store while a test counts its calls.
+            ("POSTERN_BACKUP_EVERY".to_owned(), "never".to_owned()),
         ];
         for (name, value) in settings {
             variables.retain(|(known, _)| known != name);
@@ -215,6 +217,11 @@ impl TestApp {
     pub async fn start_instance(&mut self) -> SocketAddr {
         let config = self.config();
         config.public_origin.as_str().clone_into(&mut self.origin);
+        if let Backend::Redis(server) = &mut self.backend
+            && config.is_deployment()
+        {
+            server.enable_append_only_file();
+        }
         let platform =
             Platform { clock: self.clock.clone(), extra_factors: self.extra_factors.clone(), ..Platform::default() };
         let mut app = App::open(&config, platform).await.expect("the portal opens");

@@ -48,7 +48,11 @@ impl Replication {
 
     /// Returns a URL that names only the first sentinel. The client must discover the others.
     pub fn url(&self) -> String {
-        format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName={SERVICE}", self.sentinels[0].port())
+        self.url_of(0)
+    }
+
+    pub fn url_of(&self, sentinel: usize) -> String {
+        format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName={SERVICE}", self.sentinels[sentinel].port())
     }
 
     /// Kills a server and the sentinel next to it.
@@ -63,11 +67,36 @@ impl Replication {
         self.servers[replica].cli(&["client", "kill", "type", "master"]);
     }
 
-    /// Lets the replicas reach a primary again.
-    pub fn restore_links(&self) {
-        for replica in &self.servers[1..] {
-            assert_eq!(replica.cli(&["config", "set", "masterauth", ""]), "OK");
+    /// Lets the replicas of `primary` reach a primary again.
+    pub fn restore_links(&self, primary: usize) {
+        for replica in self.replicas_of(primary) {
+            assert_eq!(self.servers[replica].cli(&["config", "set", "masterauth", ""]), "OK");
         }
+    }
+
+    pub fn replicas_of(&self, primary: usize) -> Vec<usize> {
+        (0..self.servers.len()).filter(|number| *number != primary).collect()
+    }
+
+    /// Starts a killed machine again.
+    pub fn start_machine(&mut self, number: usize) {
+        self.servers[number].start_again();
+        self.sentinels[number].start_again();
+    }
+
+    /// Waits until all sentinels agree on a primary that has both replicas online, and returns its number.
+    pub fn await_recovery(&self) -> usize {
+        let is_primary = |server: &RedisServer| {
+            let port = Some(server.port().to_string());
+            self.sentinels.iter().all(|sentinel| primary_field(sentinel, "port") == port)
+                && server.cli(&["info", "replication"]).matches("state=online").count() == 2
+        };
+        let mut primary = None;
+        block_until(|| {
+            primary = self.servers.iter().position(is_primary);
+            primary.is_some()
+        });
+        primary.expect("a primary")
     }
 
     /// Runs a planned fail-over, and waits until every sentinel reports a primary other than the first server.

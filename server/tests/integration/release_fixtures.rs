@@ -163,6 +163,7 @@ impl Installation {
                 portal.redis_nodes.extend(nodes);
             }
         }
+        portal.redis_nodes.iter_mut().for_each(RedisServer::enable_append_only_file);
         portal
     }
 

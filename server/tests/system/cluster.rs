@@ -46,7 +46,7 @@ const CODE_COUNT: usize = 2_000;
 const WARM_UP_CODES: usize = 100;
 
 async fn connect_store(url: &str, wait_replicas: u32) -> Arc<dyn Store> {
-    let settings = RedisSettings { wait_replicas, ..RedisSettings::default() };
+    let settings = RedisSettings { wait_replicas: Some(wait_replicas), ..RedisSettings::default() };
     let redis = RedisStore::open(url, settings).await.expect("a connection");
     Arc::new(redis)
 }

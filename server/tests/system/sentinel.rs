@@ -21,6 +21,8 @@ use tokio::task::JoinSet;
 const ORIGIN: &str = "http://localhost:3000";
 /// The number of users who enrol before a fault, and use a code at its most critical moment.
 const WAITING_USERS: usize = 10;
+/// How many failovers follow one another in the long test, unless the environment variable `FAILOVERS` says otherwise.
+const FAILOVERS: usize = 3;
 /// The pause between two users of one process, which limits the load.
 const PAUSE: Duration = Duration::from_millis(50);
 
@@ -110,8 +112,12 @@ struct SentinelDeployment {
 }
 
 impl SentinelDeployment {
-    /// Starts Redis, two processes, and a stream of users for each.
-    async fn start(wait_replicas: &str) -> Self {
+    /// Starts Redis, two processes with default settings, and a stream of users for each.
+    async fn start() -> Self {
+        Self::start_with("").await
+    }
+
+    async fn start_with(wait_replicas: &str) -> Self {
         let redis = Replication::start();
         let url = redis.url();
         let settings = [
@@ -123,13 +129,7 @@ impl SentinelDeployment {
         ];
         let processes = [Process::start_behind_proxy(&settings), Process::start_behind_proxy(&settings)];
         let browsers = processes.each_ref().map(|process| Browser::new(process.address, ORIGIN));
-        let mut waiting = Vec::new();
-        until("users have enrolled", async || {
-            let user = User::enrol(&browsers[waiting.len() % 2]).await;
-            waiting.extend(user);
-            waiting.len() == WAITING_USERS
-        })
-        .await;
+        let waiting = enrol_users(&processes).await;
         let mut load = JoinSet::new();
         let observations = Arc::default();
         for (number, browser) in browsers.into_iter().enumerate() {
@@ -157,14 +157,15 @@ impl SentinelDeployment {
     }
 
     /// Cuts off both replicas, lets users send codes, and kills the primary.
-    async fn lose_isolated_primary(&mut self) {
+    async fn lose_isolated_primary(&mut self, primary: usize) {
         // In a real partition, the primary takes `min-replicas-max-lag` seconds to notice.
-        assert_eq!(self.redis.servers[0].cli(&["config", "set", "min-replicas-to-write", "0"]), "OK");
-        self.redis.cut_off(1);
-        self.redis.cut_off(2);
+        assert_eq!(self.redis.servers[primary].cli(&["config", "set", "min-replicas-to-write", "0"]), "OK");
+        for replica in self.redis.replicas_of(primary) {
+            self.redis.cut_off(replica);
+        }
         self.use_codes().await;
-        self.redis.kill_machine(0);
-        self.redis.restore_links();
+        self.redis.kill_machine(primary);
+        self.redis.restore_links(primary);
     }
 
     /// Waits for the service to resume, and replays every accepted code on the process that has not seen it.
@@ -190,6 +191,17 @@ impl SentinelDeployment {
     }
 }
 
+async fn enrol_users(processes: &[Process; 2]) -> Vec<User> {
+    let mut users = Vec::new();
+    until("users have enrolled", async || {
+        let user = User::enrol(&Browser::new(processes[users.len() % 2].address, ORIGIN)).await;
+        users.extend(user);
+        users.len() == WAITING_USERS
+    })
+    .await;
+    users
+}
+
 async fn send_users(browser: Browser, process: usize, observations: Arc<Mutex<Observations>>) {
     loop {
         let start = Instant::now();
@@ -209,7 +221,7 @@ async fn send_users(browser: Browser, process: usize, observations: Arc<Mutex<Ob
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn killed_primary_causes_no_damage_and_no_report_of_a_loss() {
-    let mut portal = SentinelDeployment::start("1").await;
+    let mut portal = SentinelDeployment::start().await;
     for process in &mut portal.processes {
         process.wait_for_line("backup made");
     }
@@ -226,7 +238,7 @@ async fn killed_primary_causes_no_damage_and_no_report_of_a_loss() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn frozen_primary_causes_no_damage_and_is_not_used_when_it_resumes() {
-    let mut portal = SentinelDeployment::start("1").await;
+    let mut portal = SentinelDeployment::start().await;
     portal.use_codes().await;
     let server = &portal.redis.servers[0];
     let sentinel = &portal.redis.sentinels[0];
@@ -245,7 +257,7 @@ async fn frozen_primary_causes_no_damage_and_is_not_used_when_it_resumes() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn killed_replica_causes_no_damage() {
-    let mut portal = SentinelDeployment::start("1").await;
+    let mut portal = SentinelDeployment::start().await;
     portal.redis.kill_machine(1);
     portal.use_codes().await;
     assert_eq!(portal.assess().await, Damage::default());
@@ -253,7 +265,7 @@ async fn killed_replica_causes_no_damage() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn planned_failover_causes_no_damage() {
-    let mut portal = SentinelDeployment::start("1").await;
+    let mut portal = SentinelDeployment::start().await;
     portal.use_codes().await;
     portal.redis.fail_over();
     assert_eq!(portal.assess().await, Damage::default());
@@ -261,18 +273,41 @@ async fn planned_failover_causes_no_damage() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn replica_that_was_cut_off_is_not_promoted() {
-    let mut portal = SentinelDeployment::start("1").await;
+    let mut portal = SentinelDeployment::start().await;
     portal.redis.cut_off(1);
     assert_ne!(portal.use_codes().await, 0, "one replica is enough");
     portal.redis.kill_machine(0);
-    portal.redis.restore_links();
+    portal.redis.restore_links(0);
     assert_eq!(portal.assess().await, Damage::default());
 }
 
+/// The primary is lost again and again. Every other time, it is first cut off from its replicas.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn isolated_primary_causes_no_damage() {
-    let mut portal = SentinelDeployment::start("1").await;
-    portal.lose_isolated_primary().await;
+async fn repeated_failovers_cause_no_damage() {
+    let rounds = std::env::var("FAILOVERS").map_or(FAILOVERS, |rounds| rounds.parse().expect("a number"));
+    let mut portal = SentinelDeployment::start().await;
+    let mut primary = 0;
+
+    for round in 0..rounds {
+        if round % 2 == 0 {
+            portal.lose_isolated_primary(primary).await;
+        } else {
+            portal.use_codes().await;
+            portal.redis.kill_machine(primary);
+        }
+        portal.await_service().await;
+
+        portal.redis.start_machine(primary);
+        let promoted = portal.redis.await_recovery();
+        assert_ne!(promoted, primary, "round {round}");
+        primary = promoted;
+        portal.waiting = enrol_users(&portal.processes).await;
+    }
+
+    for process in &portal.processes {
+        let report = process.doctor();
+        assert!(!report.has_problem(Check::DataLoss), "{report:#?}");
+    }
     assert_eq!(portal.assess().await, Damage::default());
 }
 
@@ -293,10 +328,20 @@ async fn one_sentinel_under_two_names_is_not_a_majority() {
 
 /// Shows that the other tests can detect damage, and that the advice of `doctor` is warranted.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn without_wait_replicas_an_isolated_primary_lets_codes_be_used_twice() {
-    let mut portal = SentinelDeployment::start("0").await;
+async fn with_wait_replicas_0_an_isolated_primary_closes_the_portal_and_loses_used_codes() {
+    let mut portal = SentinelDeployment::start_with("0").await;
     let report = format!("{:#?}", portal.processes[0].doctor());
-    assert!(report.contains("set redis.wait_replicas to 1"), "{report}");
-    portal.lose_isolated_primary().await;
+    assert!(report.contains("remove the setting redis.wait_replicas"), "{report}");
+    portal.lose_isolated_primary(0).await;
+
+    for process in &mut portal.processes {
+        process.wait_for_line("The portal admits nobody");
+        let mut browser = Browser::new(process.address, ORIGIN);
+        until("the instance is ready", async || browser.get("/readyz").await.status == 200).await;
+        assert_eq!(browser.get("/sign-in").await.status, 503);
+    }
+    let mut accept = portal.processes[0].command(&["accept-loss"]);
+    let output = accept.env("POSTERN_REDIS_URL", portal.redis.url_of(1)).output().expect("the binary is built");
+    assert!(output.status.success(), "{output:?}");
     assert_ne!(portal.assess().await.accepted_twice, 0);
 }

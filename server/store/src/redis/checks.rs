@@ -88,7 +88,7 @@ impl Primaries {
         let mut reads = Vec::new();
         for shard in &*self.router.shards() {
             let pool = shard.pool.get().map_err(to_store_error)?;
-            reads.push(async move { NodeInfo::read(pool.next()).await });
+            reads.push(async move { pool.read_info().await });
         }
         try_join_all(reads).await.map_err(to_store_error)
     }
@@ -144,12 +144,16 @@ impl Primaries {
 
     /// Returns the ways in which this Redis differs from the recommended setup in `deploy/redis`, without duplicates.
     pub(crate) async fn risks(&self) -> Result<Vec<&'static str>> {
-        let mut risks: Vec<_> = self.nodes().await?.iter().flat_map(|node| node.advice(self.wait_replicas)).collect();
-        if self.router.is_clustered() && self.wait_replicas > 0 {
-            risks.push(
-                "Redis Cluster may promote a replica that lacks acknowledged writes, despite redis.wait_replicas; use \
-                 Sentinel",
-            );
+        let mut risks = Vec::new();
+        for node in self.nodes().await? {
+            let has_replicas = node.connected_replicas() > Some(0);
+            risks.extend(node.advice(self.replicas.to_wait_for(has_replicas || self.replicas.is_remembered())));
+            if has_replicas && self.router.is_clustered() {
+                risks.push(
+                    "Redis Cluster may promote a replica that lacks confirmed changes, which closes the portal; use \
+                     Sentinel",
+                );
+            }
         }
         risks.sort_unstable();
         risks.dedup();

@@ -20,7 +20,7 @@ pub(super) fn encode(
     let TimeBounds { now, earliest, .. } = time;
     let mut keys = Vec::new();
     let mut args = vec![time_arg(now), time_arg(earliest)];
-    args.extend(bookmark.map_or_else(|| vec![arg("")], Bookmark::args));
+    args.extend(bookmark.map_or_else(|| vec![arg("")], |bookmark| bookmark.commit_args(commit, revision)));
 
     args.push(length_arg(&commit.records));
     for RecordChange { key, expect, operation } in &commit.records {

@@ -6,7 +6,7 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicU32, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use fred::prelude::{Builder, ClientLike as _, Config, Error, FredResult, Server, ServerConfig, TcpConfig};
@@ -16,6 +16,7 @@ use postern_platform::happy_eyeballs;
 
 use super::client::{COMMAND_TIMEOUT, Client};
 use super::errors::{TIMED_OUT, failure, is_hang_up, is_permanent, outage};
+use super::node::NodeInfo;
 use super::wait_queue::WaitQueue;
 
 /// The timeout for the TCP and TLS handshakes, and separately for logging in. Each takes up to four round trips, so
@@ -55,7 +56,10 @@ impl Connections {
             error = connections.closed() => Err(error),
         };
         match result {
-            Ok(_) => Ok(connections),
+            Ok(_) => {
+                pool.identify_server().await;
+                Ok(connections)
+            }
             Err(error) if is_permanent(&error) || !is_hang_up(&error) => Err(error),
             // Suggest a missing client certificate, because the TCP reset can arrive before the TLS alert that would
             // give the reason.
@@ -92,6 +96,13 @@ struct Shared {
     clients: Vec<Client>,
     turn: AtomicUsize,
     wait_queue: WaitQueue,
+    online_replicas: AtomicU32,
+}
+
+impl std::fmt::Debug for Pool {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Pool").finish_non_exhaustive()
+    }
 }
 
 impl Pool {
@@ -101,7 +112,17 @@ impl Pool {
         // first connection carries the reads of requests.
         let blockable = if clients.len() > 1 { &clients[1..] } else { &clients };
         let wait_queue = WaitQueue::spawn(blockable.to_vec());
-        Self(Arc::new(Shared { clients, turn: AtomicUsize::new(0), wait_queue }))
+        Self(Arc::new(Shared { clients, turn: AtomicUsize::new(0), wait_queue, online_replicas: AtomicU32::new(0) }))
+    }
+
+    /// Sets the [server id](Client::server_id) of each client. A server that does not tell its replication ID gets a
+    /// random id, because it may have restarted since this process last connected.
+    async fn identify_server(&self) {
+        let info = NodeInfo::read(&self.clients()[0]).await.unwrap_or_default();
+        let random = format!("{:016x}", getrandom::u64().unwrap_or_default());
+        for client in self.clients() {
+            client.set_server_id(info.get("master_replid").unwrap_or(&random));
+        }
     }
 
     pub fn clients(&self) -> &[Client] {
@@ -110,6 +131,21 @@ impl Pool {
 
     pub fn wait_queue(&self) -> &WaitQueue {
         &self.0.wait_queue
+    }
+
+    /// Sends `INFO`, and notes how many replicas the server has.
+    pub async fn read_info(&self) -> FredResult<NodeInfo> {
+        let node = NodeInfo::read(self.next()).await?;
+        if let Some(count) = node.online_replicas() {
+            self.0.online_replicas.store(count, Ordering::Relaxed);
+        }
+        Ok(node)
+    }
+
+    /// Returns how many replicas were online at the last [`read_info`](Self::read_info). That runs when a pool is
+    /// connected, and in every health check.
+    pub fn online_replicas(&self) -> u32 {
+        self.0.online_replicas.load(Ordering::Relaxed)
     }
 
     pub fn is_same_as(&self, other: &Self) -> bool {

@@ -11,6 +11,8 @@ use super::codec;
 
 pub(super) const FENCED: &str = "it was upgraded, moved or replaced, so this process may no longer write to it";
 pub(super) const TIMED_OUT: &str = "Redis does not answer in time";
+pub(super) const CHECK_REPLICAS: &str = "check the replicas of Redis. If you have removed them for good, set \
+    redis.wait_replicas to 0 in Postern, and min-replicas-to-write to 0 in Redis";
 const CONNECTION_FAILED: &str = "the connection to Redis failed";
 const CHECK_CREDENTIALS: &str = "check the user and password in redis.url";
 const UNTRUSTED: &str = "the certificate of Redis is not from a trusted CA; set redis.ca_file to that CA's certificate";
@@ -142,7 +144,7 @@ pub(super) fn describe(error: &Error) -> String {
         let message = match details.split('"').nth(1) {
             _ if *error.kind() == ErrorKind::Timeout => TIMED_OUT,
             _ if details.contains("NOREPLICAS") => {
-                "the Redis primary has fewer replicas than its min-replicas-to-write requires; check the replicas"
+                return format!("the Redis primary refuses writes, because it has too few replicas; {CHECK_REPLICAS}");
             }
             _ if !is_debug_text => details,
             Some(cause) => return format!("{CONNECTION_FAILED}: {cause}"),

@@ -65,6 +65,22 @@ impl NodeInfo {
         self.get(name)?.parse().ok()
     }
 
+    /// Returns the number of replicas, including those that are still copying the data.
+    pub(super) fn connected_replicas(&self) -> Option<u32> {
+        self.get("connected_slaves")?.parse().ok()
+    }
+
+    /// Returns the number of replicas that can confirm a write. Some providers hide the state of each replica.
+    pub(super) fn online_replicas(&self) -> Option<u32> {
+        let is_online = |number: &u32| self.get(&format!("slave{number}")).is_none_or(|line| line.contains("=online"));
+        Some((0..self.connected_replicas()?).filter(is_online).map(|_| 1).sum())
+    }
+
+    /// Returns whether the node reports that it has neither an append-only file nor a replica.
+    pub(super) fn has_only_copy_in_memory(&self) -> bool {
+        self.get("aof_enabled") == Some("0") && self.online_replicas() == Some(0)
+    }
+
     /// Checks the Redis version and eviction policy. Unreported fields are skipped.
     pub(super) fn check_at_startup(&self) -> Result<(), String> {
         self.check_version()?;
@@ -76,25 +92,24 @@ impl NodeInfo {
     pub(super) fn advice(&self, wait_replicas: u32) -> Vec<&'static str> {
         let has_value = |name, value| self.get(name) == Some(value);
         let save_failed = has_value("rdb_last_bgsave_status", "err") || has_value("aof_last_write_status", "err");
-        let replication = self.number("connected_slaves").and_then(|replicas| match (replicas, wait_replicas) {
+        let replication = self.connected_replicas().and_then(|replicas| match (replicas, wait_replicas) {
             (0, 0) => Some(
-                "Redis has no replica, so it is a single point of failure; for high availability, add two \
-                 replicas and set redis.wait_replicas to 1",
+                "Redis has no replica, so it is a single point of failure; for high availability, add two replicas",
             ),
             (_, 0) => Some(
-                "a failover can lose acknowledged writes, so that a used code is accepted again; run two replicas and \
-                 set redis.wait_replicas to 1",
+                "writes wait for no replica, so a failover can lose confirmed changes, which closes the portal; run \
+                 two replicas and remove the setting redis.wait_replicas",
             ),
-            _ if replicas <= u64::from(wait_replicas) => Some(
+            _ if replicas <= wait_replicas => Some(
                 "nobody can sign in once a Redis node is lost, because too few replicas would be left to confirm \
-                 writes; run one replica more than redis.wait_replicas for each primary",
+                 writes; give each primary one replica more than writes wait for (redis.wait_replicas)",
             ),
             _ => None,
         });
 
         let advice = [
             has_value("aof_enabled", "0").then_some(
-                "a restart of Redis loses all writes since its last snapshot, if it has one; set appendonly to yes",
+                "a Redis node that restarts loses all writes since its last snapshot; set appendonly to yes",
             ),
             save_failed.then_some("Redis failed to save its data; check its log and its free disk space"),
             replication,
@@ -178,6 +193,14 @@ mod tests {
     }
 
     #[test]
+    fn replica_that_is_still_copying_is_not_online() {
+        let info = node("connected_slaves:2 slave0:port=1,state=wait_bgsave,lag=0 slave1:port=2,state=online,lag=0");
+        assert_eq!(info.online_replicas(), Some(1));
+        assert_eq!(node("connected_slaves:2").online_replicas(), Some(2), "the states are hidden");
+        assert_eq!(node("").online_replicas(), None);
+    }
+
+    #[test]
     fn memory_check_fails_only_when_maxmemory_is_reached() {
         assert!(node("maxmemory:100 used_memory:100").check_memory().is_err());
         for info in ["maxmemory:100 used_memory:99", "maxmemory:0 used_memory:5", "used_memory:5", ""] {
@@ -198,7 +221,7 @@ mod tests {
     fn replication_needs_an_acknowledgement_and_a_spare_replica() {
         for (replicas, wait_replicas, risk) in [
             (0, 0, "single point of failure"),
-            (2, 0, "accepted again"),
+            (2, 0, "closes the portal"),
             (0, 1, "nobody can sign in"),
             (1, 1, "nobody can sign in"),
             (2, 2, "nobody can sign in"),

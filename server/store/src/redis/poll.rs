@@ -7,10 +7,10 @@ use postern_core::model::Timestamp;
 use postern_core::port::{IndexRange, Key, Lane, MAX_POSTPONEMENT, Revision};
 use strum::IntoEnumIterator as _;
 
-use super::codec::{decode_record, time_arg};
+use super::codec::{arg, decode_record, time_arg};
 use super::keys::Kind;
 use super::replication::Reads;
-use super::rollback::Rollback;
+use super::rollback::{Position, Rollback};
 use super::{RedisStore, scripts};
 use crate::error::Result;
 
@@ -28,30 +28,42 @@ pub struct Poll {
 }
 
 /// The reply of `scripts/poll.lua`, which describes its fields.
-type Reply = (u64, Option<i64>, Option<Vec<u8>>, u64, Vec<i64>);
+type Reply = (u64, Option<String>, Option<i64>, Option<u8>, Option<u8>, Option<Vec<u8>>, u64, Vec<i64>, u64);
 
 impl RedisStore {
     pub(crate) async fn poll(&self, record: &Key, index: &IndexRange, now: Timestamp) -> Result<Poll> {
         let names = &self.names;
         let mut keys =
             vec![names.commit_counter(), names.name(Kind::Record, record), names.index(&index.slot, &index.index)];
+        keys.extend(names.journal().into_iter().take(1));
         keys.extend(Lane::iter().map(|lane| names.schedule(lane)));
+
+        let pool = self.primaries.router.data_pool();
+        let replicas = &self.primaries.replicas;
+        if let Some(pool) = &pool {
+            replicas.observe(pool.online_replicas(), now);
+        }
         let mut args = self.bookmark.args();
-        args.extend([time_arg(now), time_arg(now + MAX_POSTPONEMENT)]);
+        args.extend([time_arg(now), time_arg(now + MAX_POSTPONEMENT), arg(u8::from(replicas.is_remembered()))]);
 
         let (reply, reads) = Reads::track(Box::pin(self.primaries.run::<Reply>(&scripts::POLL, keys, args))).await;
-        let (count, rolled_back_at, record, entries, due) = reply?;
-        if count > self.bookmark.confirmed() {
+        let (count, last_access, rolled_back_at, access_lost, remembered, record, entries, due, journaled) = reply?;
+        self.polled_journal_count.send_if_modified(|known| std::mem::replace(known, journaled) != journaled);
+        replicas.remember_if(remembered == Some(1));
+        let rollback = self.bookmark.judge(pool, rolled_back_at, access_lost);
+
+        let position = Position::parse(count, last_access.as_deref());
+        if self.bookmark.is_behind(position) {
             // Confirm the new count in the background, so that a slow replica does not delay the workers.
             let bookmark = Arc::clone(&self.bookmark);
-            tokio::spawn(async move { reads.confirm().await.map(|()| bookmark.confirm(count)) });
+            tokio::spawn(async move { reads.confirm().await.map(|()| bookmark.confirm(position)) });
         }
 
         Ok(Poll {
             due_lanes: Lane::iter().zip(due).filter(|(_, due)| *due == 1).map(|(lane, _)| lane).collect(),
             revision: decode_record(record, now)?.map(|record| record.revision),
             has_entries: entries > 0,
-            rollback: rolled_back_at.map(Rollback::from_secs),
+            rollback,
         })
     }
 }

@@ -106,6 +106,8 @@ async fn connect(connector: &mut dyn Connector) -> FredResult<Connections> {
     let connections = connector.connect().await?;
     let heartbeats: Vec<_> = connections.pool.clients().iter().map(|client| connector.heartbeat(client)).collect();
     try_join_all(heartbeats).await?;
+    // Count the replicas before the first write, which may have to wait for them.
+    connections.pool.read_info().await?;
     Ok(connections)
 }
 

@@ -1,5 +1,7 @@
 //! Sends commands and scripts to the primaries, and waits for their replicas.
 
+use std::sync::Arc;
+
 use fred::interfaces::{KeysInterface as _, LuaInterface as _};
 use fred::prelude::{FredResult, FromValue, Value};
 use fred::types::scripts::Script;
@@ -10,6 +12,7 @@ use postern_core::port::Durability;
 use super::client::Client;
 use super::errors::to_store_error;
 use super::keys::KeyNames;
+use super::replicas::Replicas;
 use super::replication::Reads;
 use super::router::Router;
 use crate::error::Result;
@@ -19,7 +22,7 @@ use crate::error::Result;
 pub(crate) struct Primaries {
     pub(super) router: Router,
     pub(super) names: KeyNames,
-    pub(super) wait_replicas: u32,
+    pub(super) replicas: Arc<Replicas>,
 }
 
 /// The acknowledgement that a command waits for before it counts as done.
@@ -28,7 +31,7 @@ pub(super) enum Ack {
     /// The primary has replied. This is enough for reads, and for writes that a failover is allowed to lose: deferred
     /// writes, counters, and log entries and jobs outside of commits.
     Primary,
-    /// As many replicas as `redis.wait_replicas` requires have the write too.
+    /// As many replicas as [`Primaries::wait_replicas`] requires have the write too.
     Replicas,
 }
 
@@ -54,15 +57,16 @@ impl Primaries {
         self.router
             .send(key.as_bytes(), |pool| async move {
                 let pool = &pool;
+                let replicas = self.wait_replicas(pool, key);
                 let run = |client| async move {
                     // Box fred's future, because it takes 7 kB, which every calling function would otherwise copy
                     // again.
                     let reply = Box::pin(command(client)).await?;
-                    Reads::record(pool, key, &self.names, self.wait_replicas);
+                    Reads::record(pool, key, &self.names, replicas);
                     Ok(reply)
                 };
-                if ack == Ack::Replicas && self.wait_replicas > 0 {
-                    pool.wait_queue().replicate(self.wait_replicas, run).await
+                if ack == Ack::Replicas && replicas > 0 {
+                    pool.wait_queue().replicate(replicas, run).await
                 } else {
                     run(pool.clients()[0].clone()).await
                 }
@@ -78,21 +82,27 @@ impl Primaries {
         args: &[Value],
         ack: Ack,
     ) -> FredResult<R> {
-        self.eval_raw(script, keys, args, ack).await?.convert()
+        self.eval_raw(script, keys, &|_| args.to_vec(), ack).await?.convert()
     }
 
     /// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached. This function is not generic, so that
     /// it is compiled once rather than for each type of reply.
-    async fn eval_raw(&self, script: &Script, keys: &[String], args: &[Value], ack: Ack) -> FredResult<Value> {
+    pub(super) async fn eval_raw(
+        &self,
+        script: &Script,
+        keys: &[String],
+        args: &(dyn Fn(&Client) -> Vec<Value> + Sync),
+        ack: Ack,
+    ) -> FredResult<Value> {
         let key = keys.first().map_or("", String::as_str);
         let by_hash =
-            |client: Client| async move { client.evalsha(script.sha1().clone(), keys.to_vec(), args.to_vec()).await };
+            |client: Client| async move { client.evalsha(script.sha1().clone(), keys.to_vec(), args(&client)).await };
         match self.send(key, ack, by_hash).await {
             Err(error) if error.details().starts_with("NOSCRIPT") => {}
             reply => return reply,
         }
         let by_text = |client: Client| async move {
-            client.eval(script.lua().cloned().unwrap_or_default(), keys.to_vec(), args.to_vec()).await
+            client.eval(script.lua().cloned().unwrap_or_default(), keys.to_vec(), args(&client)).await
         };
         self.send(key, ack, by_text).await
     }

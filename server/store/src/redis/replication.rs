@@ -21,8 +21,8 @@ tokio::task_local! {
     static BARRIERS: RefCell<Vec<Barrier>>;
 }
 
-/// The Redis primaries that a future has read from. The list is empty with the embedded store, or if
-/// `redis.wait_replicas` is 0.
+/// The Redis primaries that a future has read from. The list is empty with the embedded store, or if writes
+/// wait for no replica.
 #[must_use = "call `confirm` before reporting a success"]
 pub struct Reads(Vec<Barrier>);
 

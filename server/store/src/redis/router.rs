@@ -11,6 +11,7 @@ use super::client::COMMAND_TIMEOUT;
 use super::cluster::{Cluster, Redirect};
 use super::connections::{Connections, Pool};
 use super::errors::{failure, outage};
+use super::keys::data_slot;
 use super::pool::SupervisedPool;
 use super::sentinels::Sentinels;
 use super::shard::{Shard, Shards};
@@ -59,6 +60,11 @@ impl Router {
 
     pub fn shards(&self) -> Shards {
         self.shards.borrow().clone()
+    }
+
+    /// Returns the connections to the primary that holds the records, unless that primary is unreachable.
+    pub fn data_pool(&self) -> Option<Pool> {
+        self.shards.borrow().iter().find(|shard| shard.has_slot(data_slot()))?.pool.get().ok()
     }
 
     /// Runs `command` with the connections to the primary that has `key`. If a cluster node responds with a redirect,

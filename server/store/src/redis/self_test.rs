@@ -25,8 +25,9 @@ use super::codec::arg;
 use super::errors::{is_temporary, to_store_error};
 use super::keys::{KeyNames, Kind};
 use super::primaries::{Ack, Primaries};
+use super::replicas::Replicas;
 use super::replication::BARRIER_SCRIPT;
-use super::rollback::Bookmark;
+use super::rollback::{Bookmark, Position};
 use super::{RedisSessionRecords, RedisStore, random, scripts};
 use crate::error::{Result, unavailable};
 use crate::reservations::ReservationTable as _;
@@ -129,7 +130,8 @@ struct SelfTest {
 impl SelfTest {
     fn new(portal: &RedisStore) -> Result<Self> {
         let names = KeyNames::new(&format!("{}self-test:{:016x}:", portal.names.prefix(), random()?));
-        let primaries = Primaries { router: portal.primaries.router.clone(), names, wait_replicas: 0 };
+        let replicas = Arc::new(Replicas::new(Some(0)));
+        let primaries = Primaries { router: portal.primaries.router.clone(), names, replicas };
         let store = RedisStore::new(primaries, Bookmark::new(0));
         store.set_fence(&Key::new(PORTAL_SLOT, "fence"), VALUE.to_vec());
 
@@ -219,7 +221,7 @@ impl SelfTest {
         let store = &self.store;
 
         // Pretends that Redis has lost a commit.
-        store.bookmark.confirm(store.bookmark.confirmed() + 1);
+        store.bookmark.confirm(Position { count: u32::MAX.into(), access: None });
         verify("the commit counter", store.rollback().await?.is_some())?;
         store.forget_rollback().await
     }
@@ -245,6 +247,7 @@ impl SelfTest {
         let names = &store.names;
         let mut keys = vec![names.commit_counter(), names.index(&index.slot, &index.index), names.queue("last")];
         keys.extend(Kind::iter().map(|kind| names.name(kind, key)));
+        keys.extend(names.journal());
 
         let keys = &keys;
         let delete = |client: Client| async move { client.del(keys.clone()).await };

@@ -8,7 +8,7 @@ use std::time::Duration;
 pub struct RedisSettings {
     pub prefix: String,
     pub start_wait: Duration,
-    pub wait_replicas: u32,
+    pub wait_replicas: Option<u32>,
     pub ca_file: Option<PathBuf>,
     pub certificate_file: Option<PathBuf>,
     pub key_file: Option<PathBuf>,
@@ -19,12 +19,12 @@ impl RedisSettings {
 }
 
 impl Default for RedisSettings {
-    /// Returns settings that wait neither for Redis nor for its replicas.
+    /// Returns the default settings, except that they do not wait for Redis to start.
     fn default() -> Self {
         Self {
             prefix: Self::DEFAULT_PREFIX.to_owned(),
             start_wait: Duration::ZERO,
-            wait_replicas: 0,
+            wait_replicas: None,
             ca_file: None,
             certificate_file: None,
             key_file: None,

@@ -18,7 +18,7 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::timeout;
 
 use super::client::{COMMAND_TIMEOUT, Client};
-use super::errors::outage;
+use super::errors::{CHECK_REPLICAS, outage};
 
 /// How long Redis waits for its replicas. This is less than the command timeout, so that the reply to `WAIT` still
 /// arrives in time.
@@ -72,13 +72,11 @@ impl WaitQueue {
         // This timeout can expire before Redis answers, because a write may have to wait for the current round of
         // `WAIT` and then for its own round.
         let Ok(Ok(count)) = timeout(COMMAND_TIMEOUT, answer).await else {
-            return Err(outage("the write did not reach the replicas in time (redis.wait_replicas)"));
+            return Err(outage(format!("the write did not reach the replicas in time; {CHECK_REPLICAS}")));
         };
         let count = count?;
         if count < replicas {
-            return Err(outage(format!(
-                "the write reached {count} of {replicas} replicas in time (redis.wait_replicas)"
-            )));
+            return Err(outage(format!("the write reached {count} of {replicas} replicas in time; {CHECK_REPLICAS}")));
         }
         Ok(())
     }

@@ -207,7 +207,7 @@ async fn write_fails_if_too_few_replicas_acknowledge() {
     let primary = RedisServer::start();
     let _replica = RedisServer::start_replica_of(&primary);
     let open = async |wait_replicas| {
-        let settings = RedisSettings { wait_replicas, ..RedisSettings::default() };
+        let settings = RedisSettings { wait_replicas: Some(wait_replicas), ..RedisSettings::default() };
         RedisStore::open(&primary.url(), settings).await.expect("a connection")
     };
 

@@ -16,6 +16,7 @@ use testkit::redis::RedisServer;
 use testkit::wait::until;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
+const JOURNAL: &str = "postern:{identity}:journal";
 const COMMIT_COUNTER: &str = "postern:{identity}:commits";
 const MINUTE: Duration = Duration::from_mins(1);
 const POLICY: Policy = Policy {
@@ -116,7 +117,7 @@ async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
     }
 
     assert!(store.commit(deletion, NOW).await.expect("a deletion needs no memory").is_done());
-    assert_eq!(key_names(&server), BTreeSet::from([COMMIT_COUNTER.to_owned()]));
+    assert_eq!(key_names(&server), BTreeSet::from([COMMIT_COUNTER, JOURNAL].map(str::to_owned)));
 }
 
 #[tokio::test]
@@ -191,11 +192,11 @@ async fn only_expiring_values_have_a_ttl() {
     store.tally(&Tally { key: Key::new("slot", "stays"), delta: 1, limit: 1 }).await.expect("the store responds");
 
     let keys = server.cli(&["keys", "*"]);
-    assert_eq!(keys.lines().count(), 11, "{keys}");
+    assert_eq!(keys.lines().count(), 12, "{keys}");
     for key in keys.lines() {
         let ttl: i64 = server.cli(&["pttl", key]).parse().expect("a ttl");
         let max_ttl = if key.contains(":c:") { POLICY.ttl } else { MINUTE };
-        let persistent = key.contains(":stays");
+        let persistent = key.contains(":stays") || key == JOURNAL;
         assert_eq!(ttl == -1, persistent, "{key}");
         assert!(u128::try_from(ttl).unwrap_or(0) <= (max_ttl + MINUTE).as_millis(), "{key} lives {ttl} ms");
     }
@@ -504,9 +505,10 @@ async fn documented_acl_is_sufficient() {
     let write = Write::new(Key::new("slot", "name"), Expect::Absent, b"value".to_vec(), None);
     assert!(store.write(write, NOW).await.expect("the store responds").is_done());
 
+    let before = key_names(&server);
     store.ping().await.expect("it is ready");
     store.self_test().await.expect("it has every right");
-    assert_eq!(server.cli(&["dbsize"]), "1", "the self-test leaves nothing behind");
+    assert_eq!(key_names(&server), before, "the self-test leaves nothing behind");
     assert_eq!(store.slots("name", NOW).await.expect("the store responds"), ["slot"]);
 }
 
@@ -532,13 +534,13 @@ async fn acl_without_session_keys_fails_readiness_check_config_and_startup() {
 }
 
 #[test]
-fn public_portal_warns_at_startup_about_redis_without_persistence_or_replicas() {
-    let server = RedisServer::start();
+fn public_portal_warns_at_startup_about_redis_without_replicas() {
+    let server = RedisServer::start_durable();
     let mut process = Process::start_behind_proxy(&[
         ("POSTERN_REDIS_URL", &server.url()),
         ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
         ("POSTERN_MASTER_KEY", testkit::process::MASTER_KEY),
     ]);
     let log = process.stop().join("\n");
-    assert!(log.contains("set appendonly to yes") && log.contains("Redis has no replica"), "{log}");
+    assert!(log.contains("Redis has no replica"), "{log}");
 }

@@ -16,7 +16,7 @@ use testkit::wait::until;
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 
 async fn connect(primary: &RedisServer) -> RedisStore {
-    let settings = RedisSettings { wait_replicas: 1, ..RedisSettings::default() };
+    let settings = RedisSettings { wait_replicas: Some(1), ..RedisSettings::default() };
     let store = RedisStore::open(&primary.url(), settings).await.expect("a connection");
     until("the replica acknowledges", async || store.probe().await.is_ok()).await;
     store
@@ -62,7 +62,7 @@ mod slow {
         let results = join_all((0..64).map(|number| store.write(write(number), NOW))).await;
 
         assert!(results.iter().all(Result::is_ok), "{results:?}");
-        assert_eq!(replica.cli(&["dbsize"]), "64");
+        assert_eq!(replica.cli(&["keys", "*:r:*"]).lines().count(), 64);
         let waits = primary.call_count("wait");
         assert!((1..=32).contains(&waits), "{waits}");
     }

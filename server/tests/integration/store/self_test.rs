@@ -80,7 +80,7 @@ async fn missing_wait_is_named_if_writes_wait_for_replicas() {
     let server = RedisServer::start_with(&["--rename-command", "WAIT", ""]);
     connect(&server).await.self_test().await.expect("nothing waits");
 
-    let settings = RedisSettings { wait_replicas: 1, ..RedisSettings::default() };
+    let settings = RedisSettings { wait_replicas: Some(1), ..RedisSettings::default() };
     let store = RedisStore::open(&server.url(), settings).await.expect("a connection");
     let error = store.self_test().await.expect_err("every write would fail").to_string();
     assert!(error.contains("WAIT"), "{error}");

@@ -89,7 +89,7 @@ impl CertificateAuthority {
 async fn acme_certificate_is_shared_between_instances() {
     let http = free_port();
     let mail = SmtpServer::start().await;
-    let redis = RedisServer::start();
+    let redis = RedisServer::start_durable();
     let authority = CertificateAuthority::start([http, 1], 90 * 86_400);
 
     // The CA can reach only the first instance, regardless of which instance places the order.

@@ -2,8 +2,8 @@
 -- On success, returns the commit's number if the commit is counted (see `rollback.rs`), and otherwise 1.
 --
 -- ARGV starts with the current time, the earliest time (see `TimeBounds`) and the caller's bookmark. The bookmark is ''
--- if the commit is not counted. Otherwise the bookmark's confirmed value comes next in ARGV, and the commit counter
--- comes after the keys of the lists in KEYS.
+-- if the commit is not counted. Otherwise the other arguments of `checked_count` come next in ARGV, and then the
+-- revision if the commit is an access change, or ''. The commit counter comes after the keys of the lists in KEYS.
 --
 -- Six lists follow. Each begins with its length in ARGV, and each of its items takes these values from KEYS and ARGV:
 --   records: the key; the condition; 'check', 'put' or 'delete'. For a put, the record and its TTL or ''. Except for
@@ -48,7 +48,8 @@ local now = tonumber(next_arg())
 local earliest = tonumber(next_arg())
 local bookmark = next_arg()
 local counter = bookmark ~= '' and KEYS[#KEYS]
-local number = counter and checked_count(counter, bookmark, tonumber(next_arg())) + 1
+local number = counter and checked_count(counter, bookmark, tonumber(next_arg()), next_arg()) + 1
+local access_revision = counter and next_arg()
 local records = {}
 for i = 1, tonumber(next_arg()) do
   local key = next_key()
@@ -115,6 +116,9 @@ for _, job in ipairs(jobs) do
   enqueue(unpack(job))
 end
 for _, record in ipairs(records) do
+  if record.operation ~= 'check' then
+    note_record(record.key, record.value, record.ttl)
+  end
   if record.operation == 'put' then
     if record.ttl == '' then
       redis.call('SET', record.key, record.value)
@@ -127,7 +131,7 @@ for _, record in ipairs(records) do
   end
 end
 for _ = 1, tonumber(next_arg()) do
-  append(next_key(), next_arg(), next_arg(), next_arg(), earliest)
+  append_journaled(next_key(), next_arg(), next_arg(), next_arg(), earliest)
 end
 
 -- Make the deletions last. Redis checks `maxmemory` only at a script's first write and always allows a deletion, so an
@@ -149,8 +153,12 @@ end
 for _ = 1, tonumber(next_arg()) do
   redis.call('DEL', next_key())
 end
+write_journal()
 
 if counter then
   redis.call('HSET', counter, 'count', number, bookmark, number)
+  if access_revision ~= '' then
+    redis.call('HSET', counter, 'last-access', number .. ':' .. access_revision)
+  end
 end
 return number or 1

@@ -1,21 +1,30 @@
 -- Checks for due work and for a rollback, and advances the caller's bookmark to the current number of commits (see
 -- `rollback.rs`).
 --
--- KEYS: the commit counter; a record; an index; the job schedules.
--- ARGV: the caller's bookmark; its confirmed value; now; the latest valid due time.
+-- KEYS: the commit counter; a record; an index; the journal's hash; the job schedules.
+-- ARGV: the caller's bookmark; its confirmed value; its latest access change; now; the latest valid due time; 1 if the
+-- caller remembers replicas, and otherwise 0.
 --
--- Returns the number of commits; the time of a rollback or false; the record or false; the size of the index; and, for
--- each schedule, 1 if a job is due and otherwise 0.
+-- Returns the number of commits; the counter's fields `last-access`, `rolled-back-at`, `access-lost` and `replicas`;
+-- the record or false; the size of the index; for each schedule, 1 if a job is due and otherwise 0; and the count of
+-- journaled commits.
 local counter, bookmark, confirmed = KEYS[1], ARGV[1], tonumber(ARGV[2])
-local count = checked_count(counter, bookmark, confirmed)
+local count = checked_count(counter, bookmark, confirmed, ARGV[3])
 if count > confirmed then
   redis.call('HSET', counter, bookmark, count)
 end
 
 local due = {}
-for i = 4, #KEYS do
-  table.insert(due, next_due(KEYS[i], ARGV[3], ARGV[4]) and 1 or 0)
+for i = 5, #KEYS do
+  table.insert(due, next_due(KEYS[i], ARGV[4], ARGV[5]) and 1 or 0)
 end
 
-local rolled_back_at = redis.call('HGET', counter, 'rolled-back-at')
-return {count, rolled_back_at, redis.call('GET', KEYS[2]), redis.call('ZCARD', KEYS[3]), due}
+local fields = redis.call('HMGET', counter, 'last-access', 'rolled-back-at', 'access-lost', 'replicas')
+if fields[4] ~= '1' and fields[4] ~= ARGV[6] then
+  -- If Redis refuses writes, the next poll tries again.
+  redis.pcall('HSET', counter, 'replicas', ARGV[6])
+end
+
+local record, entries = redis.call('GET', KEYS[2]), redis.call('ZCARD', KEYS[3])
+local journaled = tonumber(redis.pcall('HGET', KEYS[4], 'count')) or 0
+return {count, fields[1], fields[2], fields[3], fields[4], record, entries, due, journaled}

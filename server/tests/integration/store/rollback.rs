@@ -1,0 +1,172 @@
+//! If Redis loses a confirmed change to an account, a credential or an application, the portal admits nobody.
+
+use postern_admin::checks::Check;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::commands::{ADA, Postern};
+use testkit::mfa_api::{service, totp_user};
+use testkit::phone::Phone;
+use testkit::process::Process;
+use testkit::radius::{RadiusClient, Verdict};
+use testkit::redis::RedisServer;
+use testkit::wait::until;
+
+/// A page, an API, forward auth and OpenID Connect.
+const ENTRANCES: [&str; 4] =
+    ["/sign-in", "/api/v1/session", "/api/v1/auth-request", "/.well-known/openid-configuration"];
+
+/// A visitor with an HOTP token.
+pub(super) struct HotpUser {
+    browser: Browser,
+    code: String,
+}
+
+impl HotpUser {
+    pub async fn enrol(process: &Process) -> Self {
+        let mut browser = Browser::new(process.address, &process.origin());
+        browser.api_get("/session").await.expect(200);
+        let token = browser.api_post("/hotp", json!({ "digits": 8, "initial_count": 0 })).await.expect(201);
+        let phone = Phone::scan(token["uri"].as_str().expect("a link"));
+
+        let mut user = Self { browser, code: phone.hotp_code(0) };
+        assert_eq!(user.verify().await.expect(200)["status"], true);
+        Self { code: phone.hotp_code(1), ..user }
+    }
+
+    /// Sends the token's second code, however often it is called.
+    pub async fn verify(&mut self) -> TestResponse {
+        let request = self.browser.request(Method::POST, "/api/v1/hotp/verify").json(&json!({ "otp": self.code }));
+        self.browser.send(request).await
+    }
+}
+
+async fn status(process: &Process, path: &str) -> u16 {
+    Browser::new(process.address, &process.origin()).get(path).await.status
+}
+
+fn save(postern: &Postern) {
+    assert_eq!(postern.redis.as_ref().expect("a portal over Redis").cli(&["save"]), "OK");
+}
+
+fn crash(redis: &mut RedisServer) {
+    redis.stop();
+    redis.start_again();
+}
+
+/// Lets Redis start again from its last snapshot, and waits until the portal has reconnected.
+async fn go_back(postern: &mut Postern) {
+    crash(postern.redis.as_mut().expect("a portal over Redis"));
+    until("the portal is ready", async || status(&postern.process, "/readyz").await == 200).await;
+}
+
+fn succeed(postern: &Postern, args: &[&str]) {
+    let (status, output) = postern.run(args, &[], &[]);
+    assert_eq!(status, 0, "{output}");
+}
+
+mod slow {
+    use super::*;
+
+    #[tokio::test]
+    async fn lost_use_of_a_code_closes_every_instance_until_the_loss_is_accepted() {
+        let mut postern = Postern::redis().with_account().await;
+        postern.process.set("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0");
+        let mut postern = postern.running();
+        let mut add = postern.process.command(&["apps", "add", "SSH", "--radius-client", "127.0.0.1", "--json"]);
+        let application = add.output().expect("the binary is built");
+        let application: Value = serde_json::from_slice(&application.stdout).expect("JSON");
+        let secret = application["secret"].as_str().expect("a secret");
+        let mut user = HotpUser::enrol(&postern.process).await;
+
+        save(&postern);
+        assert_eq!(user.verify().await.expect(200)["status"], true);
+        go_back(&mut postern).await;
+        assert_eq!(user.verify().await.status, 503, "the code must not work again");
+
+        let mut later = Postern::without_store();
+        later.process.set("POSTERN_REDIS_URL", &postern.redis.as_ref().expect("a portal over Redis").url());
+        let later = later.running();
+        let closed_client = RadiusClient::connect(postern.process.radius(), secret).await;
+        closed_client.send(&closed_client.status_request()).await;
+        for process in [&postern.process, &later.process] {
+            for path in ENTRANCES {
+                assert_eq!(status(process, path).await, 503, "{path}");
+            }
+            assert_eq!(status(process, "/readyz").await, 200);
+            let report = process.doctor();
+            assert!(report.has_problem(Check::DataLoss) && format!("{report:?}").contains("admits nobody"));
+        }
+
+        postern.accounts(&["disable", ADA]).expect("commands still work");
+        succeed(&postern, &["accept-loss"]);
+        for process in [&postern.process, &later.process] {
+            until("the portal opens", async || status(process, "/sign-in").await == 200).await;
+        }
+        let client = RadiusClient::connect(postern.process.radius(), secret).await;
+        assert_eq!(client.exchange(&client.status_request()).await.verdict, Verdict::Accept);
+        closed_client.assert_no_response();
+    }
+
+    #[tokio::test]
+    async fn lost_command_closes_the_portal_until_a_restore() {
+        let mut postern = Postern::redis().with_account().await.running();
+        let dir = tempfile::tempdir().expect("a directory");
+        let dir = dir.path().to_str().expect("a path");
+
+        save(&postern);
+        postern.accounts(&["disable", ADA]).expect("an account");
+        postern.process.wait_for_line("account.disabled");
+        succeed(&postern, &["backup", dir]);
+        postern.process.wait_for_line("command.run");
+        go_back(&mut postern).await;
+        assert_eq!(status(&postern.process, "/sign-in").await, 503);
+
+        postern.process.stop();
+        postern.process.start_again();
+        assert_eq!(status(&postern.process, "/sign-in").await, 503, "a restart is no cure");
+
+        postern.process.stop();
+        succeed(&postern, &["restore", dir, "--replace", "--discard-newer"]);
+        postern.process.start_again();
+        assert_eq!(status(&postern.process, "/sign-in").await, 200);
+        assert_eq!(postern.json(&["list"])[0]["status"], "disabled");
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn lost_change_to_an_application_or_to_a_user_of_the_mfa_api_closes_the_portal() {
+        for is_application in [true, false] {
+            let mut app = TestApp::open(Backend::redis()).await;
+            let mut service = service(&app).await;
+            assert_eq!(app.redis().cli(&["save"]), "OK");
+
+            if is_application {
+                let fields = json!({ "name": "SSH", "radius_clients": ["127.0.0.1"], "who": ["everyone"] });
+                let fields = serde_json::from_value(fields).expect("settings");
+                app.services().organisation.management.applications().register(&fields).await.expect("valid settings");
+            } else {
+                totp_user(&app, &mut service).await;
+            }
+            crash(app.redis());
+
+            let mut browser = Browser::new(app.address, &app.origin);
+            until("the portal is ready", async || browser.get("/readyz").await.status == 200).await;
+            assert_eq!(browser.get("/sign-in").await.status, 503, "application: {is_application}");
+        }
+    }
+
+    #[tokio::test]
+    async fn lost_audit_events_only_turn_doctor_red() {
+        let mut postern = Postern::redis().with_account().await.running();
+        postern.accounts(&["disable", ADA]).expect("an account");
+        save(&postern);
+
+        succeed(&postern, &["backup", "."]);
+        postern.process.wait_for_line("command.run");
+        go_back(&mut postern).await;
+
+        assert_eq!(status(&postern.process, "/sign-in").await, 200);
+        assert!(postern.process.doctor().has_problem(Check::DataLoss));
+    }
+}
