@@ -14,7 +14,10 @@ use super::tables::organisation_marker;
 
 /// All migrations, oldest first. As long as the last migration has not been released, a further change to the data
 /// layout adds its step to that migration.
-pub const MIGRATIONS: &[Migration] = &[Migration { from: 11, release: "0.6.0", steps: &[MARK_AS_ORGANISATION] }];
+pub const MIGRATIONS: &[Migration] = &[
+    Migration { from: 11, release: "0.6.0", steps: &[MARK_AS_ORGANISATION] },
+    Migration { from: 12, release: "0.7.0", steps: &[] },
+];
 
 /// Marks the store as used by the full build (the one with the feature `organisation`). Every earlier release included
 /// single sign-on and the directory, so any store from those releases may depend on them.
