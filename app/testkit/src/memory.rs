@@ -162,7 +162,7 @@ impl Rows {
         let value = |(key, content): (&Key, Content)| StoredValue { key: key.clone(), content };
         let records = self.records.iter().filter(|(_, (_, expires_at))| is_live(*expires_at, now));
         let records = records.map(|(key, (record, expires_at))| (key, Content::Record(record.clone(), *expires_at)));
-        if *scope != Scope::Everything {
+        if matches!(scope, Scope::Named(_)) {
             return records.filter(|(key, _)| scope.includes(key)).map(value).collect();
         }
         let counts = self.counts.iter().filter(|(_, (_, expires_at))| *expires_at > now);

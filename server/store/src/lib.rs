@@ -20,4 +20,7 @@ pub use self::error::OpenError;
 pub use self::instances::{InstanceLease, check_no_instances};
 pub use self::marker::{marker_path, read_marker, write_marker};
 pub use self::open_store::{OpenStore, StoreConfig};
-pub use self::redis::{Poll, Reads, RedisSessionRecords, RedisSettings, RedisStore, Rollback, without_tls};
+pub use self::redis::{
+    JournalFeed, JournalPage, JournaledCommit, Poll, Reads, RedisSessionRecords, RedisSettings, RedisStore, Rollback,
+    without_tls,
+};

@@ -2,18 +2,20 @@
 
 use std::sync::Arc;
 
-use futures::stream::{self, Stream, StreamExt as _};
+use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::Result;
 use postern_core::metrics;
 use postern_core::model::{TimeBounds, Timestamp};
-use postern_core::port::{Content, Entropy, Expect, Key, Scope, Store, StoreError, StoredValue, Write};
+use postern_core::port::{
+    Cause, Checkpoint, Content, Entropy, Expect, Key, Scan, Scope, Store, StoreError, StoredValue, Write,
+    checkpoints_key,
+};
 use postern_core::seal::{MasterBytes, Sealer};
-use postern_identity::audit::AuditSnapshot;
 use postern_identity::people::tables::is_derived;
 use postern_identity::portal_key;
 
 use super::damage::{is_damaged, placeholders};
-use super::history::{Cause, Checkpoint, History, checkpoints_key, last_commit};
+use super::history::{History, last_commit};
 use super::service::{Maintenance, NotReady};
 use super::tables;
 use super::version::{OpenError, Stamp, State, is_too_old, version_key, write_version};
@@ -79,34 +81,21 @@ impl Maintenance {
 
         let _turn = self.backup_start.lock().await;
         self.add_checkpoint(self.last_commit().await?).await;
-        let mut history = self.history().await?;
-        let audit = if history.position.is_none() { AuditSnapshot::take(&self.identity.backend).await? } else { None };
 
         let bounds = self.identity.backend.time_bounds();
-        let scan = self.identity.backend.store.scan(Scope::Everything, bounds.earliest).await?;
-        history.position = scan.position();
+        let scan = self.identity.backend.store.scan(Scope::Snapshot, bounds.earliest).await?;
+        let history = History::load_until(self.store(), scan.position(), bounds.now).await?;
 
-        let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {
-            let Some((mut scan, audit)) = state else { return Ok(None) };
-            let Some(mut values) = scan.next().await? else {
-                let mut rest = placeholders(&*scan);
-                rest.retain(|value| !is_derived(&value.key));
-                if let Some(audit) = audit {
-                    rest.extend(audit.finish().await?);
-                }
-                return Ok(Some((rest, None)));
-            };
-
-            values.retain(|value| is_backed_up(value, bounds) && value.key != checkpoints_key());
-            values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
-            Ok(Some((values, Some((scan, audit)))))
+        let pages = backed_up_pages(scan, bounds).err_into().map_ok(|mut values| {
+            values.retain(|value| value.key != checkpoints_key());
+            values
         });
 
         let first_page = Ok(vec![history.to_log()]);
         Ok((history, stream::iter([first_page]).chain(pages)))
     }
 
-    /// Returns the number of the store's last commit, or `None` on Redis, which has no commit numbers.
+    /// Returns the number of the store's last commit, or `None` if it has not numbered any.
     pub async fn last_commit(&self) -> Result<Option<u64>, StoreError> {
         last_commit(&*self.identity.backend.store, self.identity.backend.now()).await
     }
@@ -130,7 +119,7 @@ impl Maintenance {
     }
 
     /// Returns the store's settled time if it differs from `now`, the time on the clock. The settled time follows a
-    /// jump of the clock only after a delay, so the two differ for a while after the clock has jumped or the portal has
+    /// jump of the clock only slowly, so the two differ for a while after the clock has jumped or the portal has
     /// been stopped.
     pub fn differing_settled_time(&self, now: Timestamp) -> Option<Timestamp> {
         let bounds = self.identity.backend.store.time_bounds(now);
@@ -163,8 +152,26 @@ fn backup_seal_key() -> Key {
     portal_key("backup")
 }
 
+/// Returns the values of `scan` that belong in a backup, followed by a placeholder for each damaged record.
+pub(super) fn backed_up_pages(
+    scan: Box<dyn Scan>,
+    bounds: TimeBounds,
+) -> impl Stream<Item = Result<Vec<StoredValue>, StoreError>> {
+    stream::try_unfold(Some(scan), move |scan| async move {
+        let Some(mut scan) = scan else { return Ok(None) };
+
+        let page = scan.next().await?;
+        let (mut values, scan) = match page {
+            Some(values) => (values, Some(scan)),
+            None => (placeholders(&*scan), None),
+        };
+        values.retain(|value| is_backed_up(value, bounds));
+        Ok(Some((values, scan)))
+    })
+}
+
 /// Returns whether a value belongs in a backup.
-pub(super) fn is_backed_up(value: &StoredValue, bounds: TimeBounds) -> bool {
+fn is_backed_up(value: &StoredValue, bounds: TimeBounds) -> bool {
     (value.is_long_lived(bounds) || is_unique_key(&value.key)) && !is_derived(&value.key)
 }
 

@@ -82,7 +82,10 @@ pub(super) fn is_damaged(sealer: &Sealer, key: &Key, content: &Content) -> bool 
 pub(super) fn placeholders(scan: &dyn Scan) -> Vec<StoredValue> {
     let mut keys = scan.damaged_keys();
     keys.retain(|key| is_sealed_by_portal(key.name()) || is_sealed_by_api_secret(key.name()));
+    keys.into_iter().map(placeholder).collect()
+}
 
-    let content = Content::Record(LoadedRecord { value: Vec::new(), revision: Revision(0) }, None);
-    keys.into_iter().map(|key| StoredValue { key, content: content.clone() }).collect()
+/// Returns an empty record, which a backup has in place of a record that is damaged or lost.
+pub(super) fn placeholder(key: Key) -> StoredValue {
+    StoredValue { key, content: Content::Record(LoadedRecord { value: Vec::new(), revision: Revision(0) }, None) }
 }

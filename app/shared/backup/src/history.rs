@@ -2,71 +2,19 @@
 //! an earlier state of this store, or from a copy that has since been changed separately.
 //!
 //! Commit numbers alone cannot tell two copies of a store apart, because both keep counting from the same number. So a
-//! store logs a random id, called a *checkpoint*, at each backup and restore. The embedded store also logs a checkpoint
-//! at each start. Two histories have *parted* if neither [contains](History::contains) the latest state of the other.
+//! store logs a random id, called a *checkpoint*, at each backup and restore, and before its first change after a
+//! restart or a failover. Two histories have *parted* if neither [contains](History::contains) the latest state of the
+//! other.
 
 use std::collections::HashSet;
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Entropy, Key, LogEntry, Scope, Store, StoreError, StoredValue};
-use postern_identity::portal_key;
-use serde::{Deserialize, Serialize};
+use postern_core::port::{
+    Cause, Checkpoint, Content, MAX_CHECKPOINTS, Scope, Store, StoreError, StoredValue, checkpoints_key,
+};
 
 /// Commit numbers further apart than this belong to different stores, since each store starts at a random number.
 pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
-
-/// Checkpoint log capacity: enough for a year of hourly backups.
-const MAX_CHECKPOINTS: usize = 10_000;
-
-/// Returns the store key of the log of checkpoints.
-pub fn checkpoints_key() -> Key {
-    portal_key("checkpoints")
-}
-
-/// An entry in the log of checkpoints. It is encoded as the id (16 bytes), the position if there is one (8 bytes), and
-/// the cause unless it is routine (1 byte).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Checkpoint {
-    pub id: u128,
-    /// The number of the last commit before the checkpoint. `None` on Redis, which has no commit numbers.
-    pub position: Option<u64>,
-    pub cause: Cause,
-}
-
-/// Why a checkpoint was logged.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Cause {
-    /// An ordinary start or backup.
-    Routine = 0,
-    /// Either a restore kept the newer data of the existing store, or an operator accepted a loss of data.
-    Recovery = 1,
-    /// A restore built this store as a copy from a backup. The original store may still be in use.
-    Copy = 2,
-}
-
-impl Checkpoint {
-    pub fn new(entropy: &dyn Entropy, position: Option<u64>, cause: Cause) -> Self {
-        Self { id: u128::from_be_bytes(entropy.id()), position, cause }
-    }
-
-    pub fn parse(entry: &[u8]) -> Option<Self> {
-        let (id, rest) = entry.split_first_chunk()?;
-        let (position, rest) = rest.as_chunks();
-        let cause = match rest {
-            [1] => Cause::Recovery,
-            [2] => Cause::Copy,
-            _ => Cause::Routine,
-        };
-        Some(Self { id: u128::from_be_bytes(*id), position: position.first().copied().map(u64::from_be_bytes), cause })
-    }
-
-    pub fn log_entry(self) -> LogEntry {
-        let mut value = self.id.to_be_bytes().to_vec();
-        value.extend(self.position.into_iter().flat_map(u64::to_be_bytes));
-        value.extend((self.cause != Cause::Routine).then_some(self.cause as u8));
-        LogEntry { log: checkpoints_key(), value, capacity: MAX_CHECKPOINTS, expires_at: None }
-    }
-}
 
 /// A state of a store: the id of its last checkpoint, and the number of its last commit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,12 +47,24 @@ impl History {
     /// Reads the history of a store. A damaged log is treated as empty, so that it prevents neither a start nor a
     /// backup.
     pub async fn load(store: &dyn Store, now: Timestamp) -> Result<Self, StoreError> {
+        Self::load_until(store, last_commit(store, now).await?, now).await
+    }
+
+    /// Reads the history that a store had after the commit `position`. Later checkpoints are left out.
+    pub async fn load_until(store: &dyn Store, position: Option<u64>, now: Timestamp) -> Result<Self, StoreError> {
         // The log can be longer than its capacity, because restores append to it without trimming it.
         let entries = match store.recent(&checkpoints_key(), 2 * MAX_CHECKPOINTS, now).await {
             Err(StoreError::Corrupt(_)) => Vec::new(),
             entries => entries?,
         };
-        Ok(Self::from_log(&entries, last_commit(store, now).await?))
+
+        let mut history = Self::from_log(&entries, position);
+        let is_later = |checkpoint: &&Checkpoint| {
+            checkpoint.position.zip(position).is_some_and(|(at, end)| at.wrapping_sub(end) < MAX_COMMIT_DISTANCE)
+        };
+        let later = history.checkpoints.iter().take_while(is_later).count();
+        history.checkpoints.drain(..later);
+        Ok(history)
     }
 
     pub fn from_log(entries: &[Vec<u8>], position: Option<u64>) -> Self {

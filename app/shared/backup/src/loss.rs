@@ -2,11 +2,11 @@
 //! operator removes it.
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Entropy, Key, Store, StoreError};
+use postern_core::port::{Cause, Checkpoint, Entropy, Key, Store, StoreError};
 use postern_identity::accounts::tables::emptied_marker;
 use postern_identity::portal_key;
 
-use super::history::{Cause, Checkpoint, last_commit};
+use super::history::last_commit;
 use super::service::Maintenance;
 
 pub(super) fn loss_key() -> Key {

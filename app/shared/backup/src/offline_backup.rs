@@ -1,14 +1,13 @@
 //! The backup that is made before an upgrade or a restore. It copies values without decoding them, so it works on every
 //! version of the store.
 
-use futures::stream::{self, BoxStream, StreamExt as _};
+use futures::stream::{BoxStream, StreamExt as _};
 use postern_core::engine::records;
 use postern_core::model::Timestamp;
 use postern_core::port::{Scope, Store, StoreError, StoredValue};
 use postern_core::rules::settling::Settling;
 
-use super::backup::{BackupSealer, is_backed_up};
-use super::damage::placeholders;
+use super::backup::{BackupSealer, backed_up_pages};
 use super::migrations::{STORE_VERSION, pending_migrations};
 use super::open::{StoreState, check_identity};
 use super::tables::clock;
@@ -43,18 +42,7 @@ impl OfflineBackup<'_> {
 
         let scan = store.scan(Scope::Everything, bounds.earliest).await?;
         let position = scan.position();
-        let pages = stream::try_unfold(Some(scan), move |scan| async move {
-            let Some(mut scan) = scan else { return Ok(None) };
-
-            let page = scan.next().await?;
-            let (mut values, scan) = match page {
-                Some(values) => (values, Some(scan)),
-                None => (placeholders(&*scan), None),
-            };
-            values.retain(|value| is_backed_up(value, bounds));
-            Ok(Some((values, scan)))
-        });
-        Ok(Self { store_version, identity, position, sealer, pages: pages.boxed() })
+        Ok(Self { store_version, identity, position, sealer, pages: backed_up_pages(scan, bounds).boxed() })
     }
 
     /// Returns the version of Postern that wrote the store, for display.

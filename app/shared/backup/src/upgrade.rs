@@ -11,15 +11,15 @@ use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Content, Entropy, Expect, Key, LoadedRecord, Operation, RecordChange, Revision, Scope, Store, StoreError,
-    StoredValue, Write, WriteOutcome,
+    Cause, Checkpoint, Commit, Content, Entropy, Expect, Key, LoadedRecord, Operation, RecordChange, Revision, Scope,
+    Store, StoreError, StoredValue, Write, WriteOutcome,
 };
 use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::MAX_CONCURRENT_WRITES;
 use postern_identity::people::tables::rebuild_marker;
 
 use super::backup::BackupSealer;
-use super::history::{Cause, Checkpoint, last_commit};
+use super::history::last_commit;
 use super::migrations::Migration;
 use super::offline_backup::OfflineBackup;
 use super::open::check_identity;

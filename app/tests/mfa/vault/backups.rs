@@ -1,8 +1,10 @@
-//! Backing up vaults, whose records can change while the store is being scanned.
+//! Backing up vaults, which can consist of several records.
 
 use std::collections::BTreeSet;
 
+use postern_backup::LostPages;
 use postern_core::port::Store as _;
+use postern_vault::VaultRepository;
 
 use crate::harness::TestApp;
 use crate::harness::restore::back_up;
@@ -24,23 +26,12 @@ async fn missing_vault_record_is_detected_and_repaired_from_an_earlier_backup() 
     app.store.remove(&page.key, app.now()).await.expect("a store");
 
     let mut backup = back_up(&app.portal, app.now()).await;
-    backup.values = app.vaults.repository.with_pages(backup.values).await.expect("a backup");
+    let mut lost = LostPages::new(sealer.clone(), VaultRepository::page_keys);
+    lost.add(&backup.values);
+    backup.values.extend(lost.placeholders());
 
     let damaged = backup.damaged_keys(&sealer);
     assert_eq!(damaged, BTreeSet::from([page.key.clone()]));
     assert_eq!(backup.repair_from(&earlier, &damaged, &sealer), damaged);
     assert!(backup.values.contains(&page));
-}
-
-#[tokio::test]
-async fn vault_changed_during_a_backup_is_not_reported_as_damaged() {
-    let app = TestApp::open().await;
-    let texts = fill_vault(&app).await;
-    let mut backup = back_up(&app.portal, app.now()).await;
-    app.replace_entry("ada", &texts[0], "z", None).await.expect("it is replaced");
-
-    backup.values = app.vaults.repository.with_pages(backup.values).await.expect("a backup");
-
-    assert!(backup.values.iter().any(|value| value.key.name().starts_with("vault/")));
-    assert_eq!(backup.damaged_keys(&app.portal.maintenance.backup_sealer()), BTreeSet::new());
 }

@@ -7,7 +7,7 @@ use postern_core::port::{Key, Lane, StoreError};
 use redb::ReadTransaction;
 
 use super::file::{DataFile, blocking};
-use super::tables::{self, LAST_COMMIT, ROWS, ReadRows as _, RowValue};
+use super::tables::{self, ROWS, ReadRows as _, RowValue};
 use crate::error::Result;
 
 /// How many rows are read without switching to another thread.
@@ -51,7 +51,8 @@ impl Reader {
     }
 
     /// Returns the latest journaled commit number, or `None` if it cannot be read.
+    #[cfg(test)]
     pub fn last_commit(&self) -> Option<u64> {
-        self.0.read(|transaction| tables::read_number(transaction, LAST_COMMIT)).ok().flatten()
+        self.0.read(|transaction| tables::read_number(transaction, tables::LAST_COMMIT)).ok().flatten()
     }
 }

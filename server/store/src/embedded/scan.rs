@@ -81,7 +81,7 @@ impl EmbeddedScan {
 
     /// Decodes a row, unless it has expired or is out of scope.
     fn read_content(&self, transaction: &ReadTransaction, tag: u8, key: &Key, row: &[u8]) -> Result<Option<Content>> {
-        if self.scope != Scope::Everything && (tag != LoadedRecord::TAG || !self.scope.includes(key)) {
+        if matches!(self.scope, Scope::Named(_)) && (tag != LoadedRecord::TAG || !self.scope.includes(key)) {
             return Ok(None);
         }
 

@@ -5,7 +5,7 @@
 
 use std::borrow::Borrow;
 use std::ops::Deref;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use fred::prelude::{ClientLike as _, FredResult, FromValue, Value};
@@ -16,11 +16,21 @@ pub(super) const COMMAND_TIMEOUT: Duration = Duration::from_millis(1_500);
 
 /// One multiplexed connection.
 #[derive(Clone)]
-pub(super) struct Client(Arc<dyn Borrow<fred::clients::Client> + Send + Sync>);
+pub(super) struct Client(Arc<dyn Borrow<fred::clients::Client> + Send + Sync>, Arc<OnceLock<String>>);
 
 impl Client {
     pub fn new(client: &fred::clients::Client) -> Self {
-        Self(Arc::new(client.clone()))
+        Self(Arc::new(client.clone()), Arc::default())
+    }
+
+    /// Returns an id that changes whenever the server restarts or becomes the primary. It is empty until it is
+    /// [set](Self::set_server_id).
+    pub fn server_id(&self) -> &str {
+        self.1.get().map_or("", String::as_str)
+    }
+
+    pub fn set_server_id(&self, id: &str) {
+        self.1.get_or_init(|| id.to_owned());
     }
 
     /// Sends a command that has no keys.

@@ -103,7 +103,7 @@ fn take_time(bytes: &mut Vec<u8>, kind: &str) -> Result<Timestamp> {
     Ok(Timestamp::from_millis(i64::from_be_bytes(take(bytes, kind)?)))
 }
 
-fn take_expiry(bytes: &mut Vec<u8>, kind: &str) -> Result<Option<Timestamp>> {
+pub(super) fn take_expiry(bytes: &mut Vec<u8>, kind: &str) -> Result<Option<Timestamp>> {
     let time = take_time(bytes, kind)?;
     Ok((time.as_millis() != NO_EXPIRY).then_some(time))
 }

@@ -6,11 +6,11 @@ use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, Scan, Scope, StoredValue};
 
-use super::codec;
 use super::errors::to_store_error;
 use super::key_scan::KeyScan;
 use super::keys::{KeyNames, Kind};
 use super::router::Router;
+use super::{RedisStore, codec};
 use crate::error::{DamagedKeys, Result};
 
 const MAX_CONCURRENT_READS: usize = 32;
@@ -20,20 +20,22 @@ pub(super) struct RedisScan {
     router: Router,
     names: KeyNames,
     scope: Scope,
+    position: Option<u64>,
     now: Timestamp,
     keys: KeyScan,
     damaged: DamagedKeys,
 }
 
 impl RedisScan {
-    pub fn begin(router: Router, names: KeyNames, scope: Scope, now: Timestamp) -> Self {
+    pub fn begin(store: &RedisStore, scope: Scope, position: Option<u64>, now: Timestamp) -> Self {
+        let (router, names) = (store.primaries.router.clone(), store.names.clone());
         let pattern = match &scope {
             Scope::Named(name) => names.record_pattern(name),
-            Scope::Everything => names.pattern(),
+            Scope::Everything | Scope::Snapshot => names.pattern(),
         };
 
         let keys = KeyScan::begin(&router, pattern);
-        Self { router, names, scope, now, keys, damaged: DamagedKeys::default() }
+        Self { router, names, scope, position, now, keys, damaged: DamagedKeys::default() }
     }
 
     /// Returns the value of a key; `None` if it is out of scope, expired, deleted or corrupt.
@@ -76,6 +78,10 @@ impl Scan for RedisScan {
 
         let values = stream::iter(keys).map(|key| self.read(key)).buffer_unordered(MAX_CONCURRENT_READS);
         Ok(Some(values.try_collect::<Vec<_>>().await?.into_iter().flatten().collect()))
+    }
+
+    fn position(&self) -> Option<u64> {
+        self.position
     }
 
     fn damaged_keys(&self) -> Vec<Key> {

@@ -13,16 +13,18 @@ macro_rules! scripts {
 }
 
 scripts! {
-    COMMIT = "fence.lua", "record.lua", "log.lua", "job.lua", "window.lua", "counter.lua", "commit.lua";
+    COMMIT = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "job.lua", "window.lua", "counter.lua", "commit.lua";
     RESERVE = "reserve.lua";
     RELEASE = "release.lua";
-    DELETE = "fence.lua", "record.lua", "delete.lua";
+    TAKE = "log.lua", "journal_state.lua", "journal.lua", "take.lua";
+    READ_JOURNAL = "journal_state.lua", "read_journal.lua";
+    DELETE = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "delete.lua";
     POSITIONS = "positions.lua";
     ATTEMPT = "attempt.lua";
     REFUND_ATTEMPT = "refund_attempt.lua";
     TALLY = "tally.lua";
     COUNT = "window.lua", "count.lua";
-    REPLACE_ENTRIES = "fence.lua", "replace_entries.lua";
+    REPLACE_ENTRIES = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "replace_entries.lua";
     RECENT = "recent.lua";
     LEASE = "fence.lua", "due.lua", "lease.lua";
     FINISH = "finish.lua";

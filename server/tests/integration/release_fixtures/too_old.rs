@@ -43,6 +43,7 @@ async fn redis_with_the_key_names_of_0_5_0_is_not_taken_for_an_empty_store() {
     let redis = &portal.redis_nodes[0];
     put(&portal, version_key(), "10").await;
     assert_eq!(redis.cli(&["rename", "postern:{identity}/~postern:r:version", LEGACY_STAMP]), "OK");
+    assert_eq!(redis.cli(&["del", "postern:{identity}:journal"]), "1");
 
     for args in STORE_COMMANDS {
         let output = portal.process.command(args).output().expect("the binary is built");

@@ -1,4 +1,4 @@
-//! Loads and saves vaults, enforces the storage quota, and reads consistent copies of vaults for backups.
+//! Loads and saves vaults, and enforces the storage quota.
 
 #![expect(clippy::disallowed_fields, reason = "a repository")]
 
@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, none_if_refused, records};
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Expect, Key, LoadedRecord, Revision, Scope, StoredValue, WriteOutcome};
+use postern_core::port::{Expect, Key, Scope, WriteOutcome};
 use postern_core::seal::Sealer;
 use postern_identity::Backend;
 
@@ -163,60 +163,5 @@ impl VaultRepository {
         let vault: VaultRecord = records::open(sealer, key, record).ok()?;
         let keys = VaultKeys::containing(key);
         Some(vault.pages.iter().map(|number| keys.page(*number).untyped()).collect())
-    }
-
-    /// Prepares `values`, the result of a store scan, for a backup.
-    ///
-    /// A large vault spans several records (pages), which can change during the scan. This function reads them again to
-    /// get a consistent copy. A lost page becomes an empty record, which the backup reports as damaged.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a vault keeps changing while it is read.
-    pub async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError> {
-        let mut complete = Vec::with_capacity(values.len());
-        for StoredValue { key, content } in values {
-            match content {
-                Content::Record(record, None) if key.name() == VAULT => {
-                    let keys = VaultKeys::containing(&key);
-                    complete.extend(self.record_with_pages(&keys, record).await?);
-                }
-                // Skip the extra records (pages) of a large vault. The match arm above reads them with their vault.
-                _ if key.name().starts_with("vault/") => {}
-                content => complete.push(StoredValue { key, content }),
-            }
-        }
-        Ok(complete)
-    }
-
-    async fn record_with_pages(
-        &self,
-        keys: &VaultKeys,
-        mut record: LoadedRecord,
-    ) -> Result<Vec<StoredValue>, InternalError> {
-        let records = &self.backend.records;
-        let now = self.backend.now();
-        for _ in 0..MAX_WRITE_ATTEMPTS {
-            let vault = InternalError::skip_unreadable(records.open(&keys.vault(), &record.value).map(Some))?;
-            let pages = vault.map_or_else(Vec::new, |vault| vault.pages);
-            let page_keys: Vec<_> = pages.iter().map(|number| keys.page(*number).untyped()).collect();
-            let found = records.store.load_each(&page_keys, now).await?;
-
-            // A record that holds some of the vault's entries is missing. If the vault's root record has changed too,
-            // the cause is a concurrent write, so retry. Otherwise, the entries are lost.
-            if found.iter().any(Option::is_none) {
-                let Some(current) = records.store.load(&keys.vault(), now).await? else { return Ok(Vec::new()) };
-                if current != record {
-                    record = current;
-                    continue;
-                }
-            }
-
-            let placeholder = || LoadedRecord { value: Vec::new(), revision: Revision(0) };
-            let found = found.into_iter().map(|page| page.unwrap_or_else(placeholder));
-            let all = std::iter::once((keys.vault().untyped(), record)).chain(page_keys.into_iter().zip(found));
-            return Ok(all.map(|(key, record)| StoredValue { key, content: Content::Record(record, None) }).collect());
-        }
-        Err(InternalError::Contended)
     }
 }

@@ -18,9 +18,10 @@ pub use reservation::{Reservation, ReservationId};
 pub use sessions::SessionRecords;
 pub use status::{MailServer, StoreMemory, StoreStatus};
 pub use store::{
-    Commit, Content, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry,
-    MAX_COMMIT_SIZE, MAX_POSTPONEMENT, NewJob, Operation, Order, PORTAL_SLOT, Quota, RecordChange, Revision, Scan,
-    Scope, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome, is_long_lived,
+    Cause, Checkpoint, Commit, Content, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob,
+    LoadedRecord, LogEntry, MAX_CHECKPOINTS, MAX_COMMIT_SIZE, MAX_POSTPONEMENT, NewJob, Operation, Order, PORTAL_SLOT,
+    Quota, RecordChange, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
+    checkpoints_key, is_long_lived,
 };
 pub use work::{BlockingPool, Work, WorkError, WorkOrder, WorkPriority, WorkSlot};
 

@@ -33,7 +33,7 @@ mod tables;
 mod value;
 mod verify;
 
-pub use backup::{AuditSnapshot, is_taken_from_backup, update_head};
+pub use backup::{is_taken_from_backup, update_head};
 pub use chain::{DailyCounts, epoch_day};
 pub use difference::AuditDifference;
 pub use event::{

@@ -6,4 +6,10 @@ local is_deleted = current and is_met(ARGV[2], current)
 if KEYS[2] and (is_deleted or redis.call('EXISTS', KEYS[1]) == 0) then
   redis.call('ZREM', KEYS[2], ARGV[3])
 end
-return is_deleted and redis.call('DEL', KEYS[1]) or 0
+if not is_deleted then
+  return 0
+end
+note_record(KEYS[1], false, false)
+redis.call('DEL', KEYS[1])
+write_journal()
+return 1

@@ -6,7 +6,7 @@ local commands = {
   -- add nothing to the append-only file.
   {'DEL', key}, {'EXISTS', key}, {'PTTL', key}, {'PEXPIRE', key, 1}, {'PERSIST', key}, {'TIME'},
   {'GET', key}, {'MGET', key}, {'GETRANGE', key, 0, 0}, {'SETRANGE', key, 0, ''}, {'HGET', key, ''}, {'HMGET', key, ''},
-  {'LINDEX', key, 0}, {'LRANGE', key, 0, 0}, {'LTRIM', key, 0, 0}, {'LPOS', key, ''}, {'LREM', key, 1, ''},
+  {'LLEN', key}, {'LINDEX', key, 0}, {'LRANGE', key, 0, 0}, {'LTRIM', key, 0, 0}, {'LPOS', key, ''}, {'LREM', key, 1, ''},
   {'ZADD', key, 'XX', 0, ''}, {'ZREM', key, ''}, {'ZREMRANGEBYSCORE', key, 0, 0},
   {'ZCARD', key}, {'ZCOUNT', key, 0, 0}, {'ZRANGE', key, 0, 0}, {'ZREVRANGE', key, 0, 0},
   {'ZRANGEBYSCORE', key, 0, 0}, {'ZREVRANGEBYSCORE', key, 0, 0},

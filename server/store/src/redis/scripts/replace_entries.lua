@@ -16,12 +16,17 @@ for i, entry in ipairs(entries) do
 end
 
 local new_count = #ARGV - count
+local was_backed_up = is_backed_up(KEYS[1])
 if new_count == 0 then
   redis.call('DEL', KEYS[1])
-  return 1
+else
+  redis.call('LTRIM', KEYS[1], 0, new_count - 1)
 end
-redis.call('LTRIM', KEYS[1], 0, new_count - 1)
 for i = 1, new_count do
   redis.call('LSET', KEYS[1], i - 1, string.sub(entries[i], 1, 8) .. ARGV[count + i])
 end
+if was_backed_up then
+  note_log(KEYS[1])
+end
+write_journal()
 return 1

@@ -31,6 +31,9 @@ pub enum Scope {
     Named(String),
     /// Everything except rate limit windows and queued jobs.
     Everything,
+    /// Like `Everything`, but each long-lived record is returned as it was at the scan's [position](Scan::position). A
+    /// log may still be returned in a later state.
+    Snapshot,
 }
 
 impl Scope {
@@ -38,7 +41,7 @@ impl Scope {
     pub fn includes(&self, key: &Key) -> bool {
         match self {
             Self::Named(name) => key.name() == name,
-            Self::Everything => true,
+            Self::Everything | Self::Snapshot => true,
         }
     }
 }
@@ -98,8 +101,8 @@ pub trait Scan: Send {
     /// Returns the next batch, which may be empty, or `None` when the scan is complete.
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>>;
 
-    /// Returns the sequence number of the last long-lived change in the scan, or `None` if the scan is not a consistent
-    /// snapshot.
+    /// Returns the number of the last long-lived change before the scan began, or `None` if the store has not numbered
+    /// any.
     fn position(&self) -> Option<u64> {
         None
     }

@@ -1,0 +1,21 @@
+-- The journal in Redis is a list of the latest commits, newest first, and a hash with these fields (see `journal.rs`):
+--   lineage, count:  the number of the last commit, as its first 3 bytes and the rest. A Lua number is too small for it.
+--   bytes, max-bytes: the size of the list, and its limit.
+--   followed-until:  until when the list is kept, in Unix seconds. Afterwards, commits are only numbered.
+--   snapshot-until:  the same for a backup, which also needs each record as it was before a change.
+--   server:ID:       exists for each Redis process that has logged its checkpoint.
+
+local function commit_number(lineage, count)
+  return lineage .. struct.pack('>I5', count)
+end
+
+-- Returns the lineage, the count and the further fields. A damaged hash counts as missing, so it is replaced.
+local function read_journal_state(key, ...)
+  local fields = redis.pcall('HMGET', key, 'lineage', 'count', ...)
+  if fields.err then
+    redis.call('DEL', key)
+    return {}
+  end
+  return fields
+end
+
