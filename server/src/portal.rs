@@ -24,13 +24,13 @@ impl Portal for Postern {
     }
 
     async fn open(&self, config: &Config) -> Result<CommandServices> {
-        let services = app::open_for_command(config).await?;
-        Ok(app::command_services(config, &services))
+        let (services, store) = app::open_for_command(config).await?;
+        Ok(app::command_services(config, &services, &store))
     }
 
     async fn open_on_store(&self, config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<CommandServices> {
         let services = app::open_services_on_store(config, store, keys).await?;
-        Ok(app::command_services(config, &services))
+        Ok(app::command_services(config, &services, store))
     }
 
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer> {

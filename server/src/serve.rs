@@ -92,7 +92,12 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     organisation::announce(config, &app.services, app.organisation).await;
 
     let stop = app.shutdown_token().cancelled_owned();
-    let commands = listen_for_commands(config, command_services(config, &app.services), Arc::clone(&app.process), stop);
+    let commands = listen_for_commands(
+        config,
+        command_services(config, &app.services, &app.store),
+        Arc::clone(&app.process),
+        stop,
+    );
     let store = app.store.store();
     let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
 

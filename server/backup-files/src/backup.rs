@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use postern_backup::{BackupSealer, History, Point, checkpoints_key};
+use postern_backup::{BackupSealer, History, Point};
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Key, StoredValue};
+use postern_core::port::{Content, Key, StoredValue, checkpoints_key};
 
 use super::format::{Decoder, FormatError, Header};
 

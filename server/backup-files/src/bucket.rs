@@ -61,15 +61,22 @@ impl Bucket {
         Self { dir: self.dir.join(name), ..self }
     }
 
-    /// Uploads the backups and journal files in `dir` that the bucket lacks, or that have grown since their last
-    /// upload. Returns how many files were uploaded. If an upload fails, the remaining files are still tried, and the
-    /// last error is returned.
+    /// Uploads the backups in `dir` that the bucket lacks. Returns how many files were uploaded. If an upload fails, the
+    /// remaining files are still tried, and the last error is returned.
     pub async fn copy(&self, dir: &Path) -> Result<usize, BucketError> {
+        self.upload(files::list_backups(dir)?).await
+    }
+
+    /// Like [`Self::copy`], for the journal files that the bucket lacks or that have grown since their last upload.
+    pub(super) async fn copy_journal(&self, dir: &Path) -> Result<usize, BucketError> {
+        self.upload(files::list_files(dir, files::JOURNAL_SUFFIX)?).await
+    }
+
+    async fn upload(&self, paths: Vec<PathBuf>) -> Result<usize, BucketError> {
         let remote_sizes = self.list().await?;
         let mut upload_count = 0;
         let mut last_error = None;
-        let journals = files::list_files(dir, files::JOURNAL_SUFFIX)?;
-        for path in files::list_backups(dir)?.into_iter().chain(journals) {
+        for path in paths {
             match self.upload_file(&path, &remote_sizes).await {
                 Ok(is_new) => upload_count += usize::from(is_new),
                 Err(error) => last_error = Some(error),

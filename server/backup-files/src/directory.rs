@@ -5,7 +5,6 @@
 //! finishes in between would seem to be ahead of the store.
 
 use std::cmp::Reverse;
-use std::fs::{File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -22,7 +21,8 @@ use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
 use super::catalog::BackupCatalog;
 use super::files::{
-    create_dir_for_service, first_commit_in_name, is_journal, is_named_after, is_same_lineage, number_in_name,
+    create_dir_for_service, first_commit_in_name, is_journal, is_locked, is_named_after, is_same_lineage,
+    number_in_name,
 };
 use super::health::BackupHealth;
 use super::journal::{JournalCoverage, move_aside};
@@ -116,6 +116,8 @@ impl BackupDirectory {
         let mut loss = None;
         for name in &names {
             let copy = bucket.download(name, &self.path).await?;
+            // Another instance may have uploaded later commits since the bucket was listed.
+            detector.history = self.history().await?;
             loss = detector.compare(Path::new(name), copy.path()).await?;
             if loss.is_some() || Backup::open(copy.path()).is_ok_and(|backup| is_ancestor(&backup)) {
                 break;
@@ -217,16 +219,16 @@ impl BackupDirectory {
     /// Checks the journal since the newest backup, and returns the error that would stop a restore, if there is one. A
     /// running server passes `health`, and a damaged journal then also triggers a new backup.
     pub async fn scrub_journal(&self, health: Option<&BackupHealth>) -> Option<ReplayError> {
-        let coverage = health.and_then(|health| health.coverage.get());
-        let written = coverage.map(JournalCoverage::last);
+        let coverage = health.and_then(BackupHealth::coverage);
+        let written = coverage.as_ref().map(JournalCoverage::last);
         let sealer = self.maintenance.backup_sealer();
         let catalog = self.catalog().await.ok()?;
         let history = self.history().await.ok()?;
 
         let backup = catalog.newest_of(self.maintenance.store_identity(), &history)?.header.clone();
-        // Skip the check if the journal is already known to have a gap, for example because a command changed the store
-        // while the server was stopped. A new backup is already due in that case.
-        if coverage.is_some_and(|coverage| !coverage.covers_changes_since(&backup)) {
+        // Skip the check if the journal is already known to have a gap, as after an upgrade. A new backup is already due
+        // in that case.
+        if coverage.as_ref().is_some_and(|coverage| !coverage.covers_changes_since(&backup)) {
             return None;
         }
 
@@ -269,10 +271,6 @@ impl BackupDirectory {
         }
         Ok(Some(target))
     }
-}
-
-fn is_locked(path: &Path) -> bool {
-    File::open(path).is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
 }
 
 async fn read_catalog(dir: &Path, sealer: BackupSealer) -> io::Result<BackupCatalog> {

@@ -1,47 +1,32 @@
 //! Streams an online backup.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
-use async_trait::async_trait;
 use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
-use postern_backup::{BackupSealer, Maintenance, STORE_VERSION};
-use postern_core::engine::{InternalError, Result};
+use postern_backup::{BackupSealer, LostPages, Maintenance, STORE_VERSION, VaultPages};
+use postern_core::engine::Result;
 use postern_core::metrics::best_effort;
 use postern_core::port::{Clock as _, StoredValue};
 use postern_platform::SystemClock;
+use postern_store::OpenStore;
 
 use super::directory::BackupDirectory;
-use super::files::BackupFile;
 use super::format::{Encoder, Header};
 
-/// The store, the vaults and the backup directory that are needed to make a backup.
+/// The store and the backup directory that are needed to make a backup.
 #[derive(Clone)]
 pub struct BackupSource {
     pub maintenance: Maintenance,
-    pub vaults: Arc<dyn VaultReader>,
+    pub store: OpenStore,
+    pub vault_pages: VaultPages,
     /// The backup directory, or `None` if scheduled backups are turned off.
     pub directory: Option<BackupDirectory>,
-}
-
-/// Reads vaults, each of which consists of several records.
-#[async_trait]
-pub trait VaultReader: Send + Sync {
-    /// Replaces the vault records in `values` with a consistent copy of each vault. A scan that is not a snapshot can
-    /// otherwise return records from different versions of one vault.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a vault keeps changing while it is read.
-    async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError>;
 }
 
 /// A backup in progress.
 pub struct Export {
     pages: BoxStream<'static, Result<Vec<StoredValue>>>,
-    /// Reads each vault again, so that all its records come from the same version. It is `None` if the scan of the
-    /// store is a snapshot, which is already consistent.
-    vaults: Option<Arc<dyn VaultReader>>,
+    lost_pages: LostPages,
     sealer: BackupSealer,
     header: Option<Vec<u8>>,
     encoder: Option<Encoder>,
@@ -90,30 +75,27 @@ impl Export {
             settled_at: source.maintenance.differing_settled_time(now),
         });
 
-        let vaults = history.position.is_none().then(|| Arc::clone(&source.vaults));
+        let pages =
+            if is_move { pages.chain(source.maintenance.waiting_emails_and_jobs()).boxed() } else { pages.boxed() };
+        let lost_pages = LostPages::new(sealer.clone(), source.vault_pages);
         let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();
         let contents = Contents { values: 0, by_master_key };
-        Ok(Self { pages: pages.boxed(), vaults, sealer, header: Some(header), encoder: Some(encoder), contents })
+        Ok(Self { pages, lost_pages, sealer, header: Some(header), encoder: Some(encoder), contents })
     }
 
     /// Returns the next bytes of the file, or `None` once it is complete.
-    ///
-    /// # Errors
-    ///
-    /// Fails if a vault keeps changing while it is read.
     pub async fn next_chunk(&mut self) -> Result<Option<Vec<u8>>> {
         if self.header.is_some() {
             return Ok(self.header.take());
         }
         let Some(encoder) = &mut self.encoder else { return Ok(None) };
-        let Some(mut page) = self.pages.try_next().await? else {
-            return Ok(self.encoder.take().map(|encoder| encoder.end(|hash| self.sealer.seal(hash))));
+        let Some(page) = self.pages.try_next().await? else {
+            let lost = self.lost_pages.placeholders();
+            let bytes = if lost.is_empty() { Vec::new() } else { encoder.values(&lost) };
+            return Ok(self.encoder.take().map(|encoder| [bytes, encoder.end(|hash| self.sealer.seal(hash))].concat()));
         };
 
-        if let Some(vaults) = &self.vaults {
-            page = vaults.with_pages(page).await?;
-        }
-
+        self.lost_pages.add(&page);
         self.contents.values += page.len();
         let key_ids = self.sealer.master_keys();
         for index in page.iter().filter_map(|value| self.sealer.master_key_of(value)) {
@@ -123,20 +105,20 @@ impl Export {
     }
 }
 
-/// Writes a backup to `file`. The caller must then call [`BackupFile::finish`].
+/// Makes a backup, and passes the bytes of its file to `append`.
 ///
 /// # Errors
 ///
-/// Fails if the file cannot be written.
-pub async fn write_file(
+/// Fails if `append` does.
+pub async fn write_backup(
     source: &BackupSource,
-    file: &mut BackupFile,
     after: u64,
     is_move: bool,
+    mut append: impl FnMut(&[u8]) -> std::io::Result<()>,
 ) -> std::io::Result<Contents> {
     let mut export = Export::begin(source, after, is_move).await.map_err(std::io::Error::other)?;
     while let Some(chunk) = export.next_chunk().await.map_err(std::io::Error::other)? {
-        file.append(&chunk)?;
+        append(&chunk)?;
     }
     Ok(export.contents)
 }

@@ -1,7 +1,7 @@
 //! Names and writes the files in the backup directory. A backup is written to a `.part` file, and gets its final name
 //! only after it has been read back successfully.
 
-use std::fs::{File, OpenOptions};
+use std::fs::{File, OpenOptions, TryLockError};
 use std::io::{self, BufReader, Seek as _, Write as _};
 use std::os::unix::fs::{FileTypeExt as _, MetadataExt as _, OpenOptionsExt as _, fchown, lchown};
 use std::path::{Path, PathBuf};
@@ -71,6 +71,7 @@ impl BackupFile {
     /// it.
     pub(super) fn create_scheduled(dir: &Path, now: Timestamp) -> io::Result<Self> {
         let mut file = Self::create(dir, now)?;
+        chown_for_service(&file.file, dir)?;
         file.is_scheduled = true;
         Ok(file)
     }
@@ -85,7 +86,7 @@ impl BackupFile {
         self.file.write_all(chunk)
     }
 
-    /// If the file is in `dir`, gives it the same owner as `dir`.
+    /// When run as root and if the file is in `dir`, gives it the same owner as `dir`.
     ///
     /// # Errors
     ///
@@ -94,9 +95,7 @@ impl BackupFile {
         let Ok(owner) = std::fs::metadata(dir) else { return Ok(()) };
         let parent = std::fs::metadata(parent_dir(&self.path))?;
         if (parent.dev(), parent.ino()) == (owner.dev(), owner.ino()) {
-            // Change the owner through the open file and not through its path, because the directory's owner could
-            // replace the path with a symlink.
-            fchown(&self.file, Some(owner.uid()), Some(owner.gid()))?;
+            chown_for_service(&self.file, dir)?;
         }
         Ok(())
     }
@@ -186,12 +185,28 @@ pub(super) fn is_scheduled(path: &Path) -> bool {
 
 /// Creates a journal file that starts at commit `first`. It is locked while it is open.
 pub(super) fn new_journal(dir: &Path, now: Timestamp, first: u64) -> io::Result<(PathBuf, File)> {
-    create_dir_for_service(dir)?;
     let path = dir.join(format!("{}-{first:016x}{JOURNAL_SUFFIX}", unique_name(now)));
     let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
+    chown_for_service(&file, dir)?;
     // Ignore a failure to lock. Some file systems do not support locks, and the journal must be written anyway.
     let _ = file.try_lock();
     Ok((path, file))
+}
+
+/// Returns whether a process still writes to this journal file.
+pub(super) fn is_locked(path: &Path) -> bool {
+    File::open(path).is_ok_and(|file| matches!(file.try_lock_shared(), Err(TryLockError::WouldBlock)))
+}
+
+/// When run as root, gives a file the owner of its directory `dir`, so that the service's user can read it.
+pub(super) fn chown_for_service(file: &File, dir: &Path) -> io::Result<()> {
+    if !is_root() {
+        return Ok(());
+    }
+    let owner = dir.metadata()?;
+    // Change the owner through the open file and not through its path, because the directory's owner could replace the
+    // path with a symlink.
+    fchown(file, Some(owner.uid()), Some(owner.gid()))
 }
 
 /// Creates a private directory and any missing parents. When run as root, this gives each new directory the same owner
@@ -213,7 +228,7 @@ pub(super) fn create_dir_for_service(dir: &Path) -> io::Result<()> {
     Ok(())
 }
 
-pub(super) fn is_root() -> bool {
+fn is_root() -> bool {
     nix::unistd::Uid::effective().is_root()
 }
 
@@ -261,8 +276,8 @@ pub fn is_journal(path: &Path) -> bool {
     path.to_string_lossy().ends_with(JOURNAL_SUFFIX)
 }
 
-/// Returns whether two commit numbers belong to the same *lineage*, which is the sequence of commits of one store file.
-/// Each store file starts counting at a random number, and each restore creates a new file.
+/// Returns whether two commit numbers belong to the same *lineage*, which is the sequence of commits of one store. Each
+/// store starts counting at a random number, and does so again after a restore.
 pub const fn is_same_lineage(commit: u64, other: u64) -> bool {
     commit.abs_diff(other) < MAX_COMMIT_DISTANCE
 }

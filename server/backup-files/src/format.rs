@@ -38,7 +38,7 @@ pub struct Header {
     pub created_at: Timestamp,
     /// The ID of the source store.
     pub identity: String,
-    /// The number of the last included commit. `None` if the store has no journal.
+    /// The number of the last included commit. `None` if the store had not numbered any.
     pub position: Option<u64>,
     /// Whether the backup was created by `postern backup --move`.
     pub is_move: bool,

@@ -1,12 +1,11 @@
 //! Writes, reads and prunes backups. A backup is a single file. The embedded store and Redis share the format, so a
 //! backup can migrate data between them.
 //!
-//! A journal records what changes in the embedded store between backups, for point-in-time recovery.
+//! A journal records what changes in either store between backups, for point-in-time recovery.
 //!
 //! Every function that uses the store fails if the store is unavailable. The `# Errors` sections do not repeat this.
 //!
 //! This crate may depend on the configuration, the stores, and `postern-backup`, which decides what a backup contains.
-//! It reads vaults through a [`VaultReader`].
 //!
 //! Tests are beside the code, and in `server/tests/integration/cli`.
 
@@ -14,14 +13,17 @@ mod backup;
 mod bucket;
 mod catalog;
 mod directory;
+mod disk;
 mod export;
 mod files;
+mod follower;
 mod format;
 mod health;
 mod journal;
 mod loss;
 mod lost_changes;
 mod offline;
+mod recorder;
 mod replay;
 mod retention;
 mod schedule;
@@ -30,7 +32,7 @@ pub use backup::Backup;
 pub use bucket::{Bucket, BucketError, Listing};
 pub use catalog::{BackupCatalog, Branch, highest_number};
 pub use directory::{BackupDirectory, find_later_changes};
-pub use export::{BackupSource, Contents, Export, VaultReader, write_file};
+pub use export::{BackupSource, Contents, Export, write_backup};
 pub use files::{BackupFile, is_journal, is_same_lineage, list_backups, parent_dir};
 pub use format::{Decoder, Encoder, FormatError, Header};
 pub use health::{BackupFailures, BackupHealth};

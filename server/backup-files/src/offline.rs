@@ -9,7 +9,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::StoreError;
 
 use super::catalog::highest_number;
-use super::files::{BackupFile, create_dir_for_service, is_root, list_partial_files};
+use super::files::{BackupFile, create_dir_for_service, list_partial_files};
 use super::format::{Encoder, Header};
 
 /// Writes a backup to `dir`, checks it by reading it back, and returns its path. The future `begin` starts reading the
@@ -28,9 +28,7 @@ pub async fn write_offline_backup<'a>(
     list_partial_files(dir)?.into_iter().try_for_each(fs::remove_file)?;
 
     let mut file = BackupFile::create(dir, now)?;
-    if is_root() {
-        file.chown_if_in(dir)?;
-    }
+    file.chown_if_in(dir)?;
 
     let mut backup = begin.await.map_err(io::Error::other)?;
     let (mut encoder, header) = Encoder::begin(&Header {

@@ -1,5 +1,7 @@
 //! Replays the journal over a backup.
 
+use std::collections::BTreeMap;
+
 use postern_backup::{History, ValueKind, Values, is_unique_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, LoadedRecord, LogEntry, Revision, StoreError};
@@ -26,7 +28,7 @@ pub struct ReplayOutcome {
     /// The time that the restored data is from. This is the latest timestamp of the backup and the replayed commits,
     /// ignoring timestamps in the future.
     pub as_of: Timestamp,
-    /// The number of the last commit. `None` if the store has no journal.
+    /// The number of the last commit. `None` if the store had not numbered any.
     pub position: Option<u64>,
     /// The length in bytes of an incomplete (torn) write at the end of the journal, or 0.
     pub torn_bytes: u64,
@@ -39,7 +41,7 @@ pub struct ReplayOutcome {
 pub enum ReplayError {
     #[error("the journal has a gap between {0} and {1}; only a later backup contains those changes")]
     Gap(Timestamp, Timestamp),
-    #[error("the journal has two histories, because the store file was replaced with an earlier copy at {0}")]
+    #[error("the journal has two histories, because the store was replaced with an earlier copy at {0}")]
     Fork(Timestamp),
     #[error("the end of the journal is missing")]
     MissingEnd,
@@ -75,8 +77,10 @@ impl Replay<'_> {
 
         let as_of = as_of.unwrap_or(now);
         // Remove all short-lived values. Their deletions are not journaled, so a value that was used up after the
-        // backup would otherwise come back.
-        values.remove_if(|key| !is_unique_key(key), |value| Ok(!value.is_long_lived(as_of)))?;
+        // backup would otherwise come back. The backup of a move has waiting emails, which nothing has used up.
+        if !(self.backup.is_move && position == self.backup.position) {
+            values.remove_if(|key| !is_unique_key(key), |value| Ok(!value.is_long_lived(as_of)))?;
+        }
         Ok(ReplayOutcome { as_of, position, torn_bytes: *result.as_ref().unwrap_or(&0), error: result.err() })
     }
 
@@ -120,8 +124,12 @@ impl Replay<'_> {
         let mut position = start;
         let mut time = self.backup.created_at;
         let mut torn_bytes = 0;
+        // Each instance on Redis copies all commits, so files can overlap. A commit that was already replayed is
+        // recognised by its time.
+        let mut replayed = BTreeMap::new();
 
         for file in journals_after(&self.catalog.journals, self.backup) {
+            replayed = replayed.split_off(&file.first);
             let file_error = |error| ReplayError::File(file.path.display().to_string(), error);
             let mut reader = JournalReader::open(&file.path).map_err(file_error)?;
             let is_ancestor = file.fits(self.history);
@@ -132,13 +140,14 @@ impl Replay<'_> {
                     break;
                 }
                 match entry.number {
-                    number if number <= start => continue,
+                    number if number <= start || replayed.get(&number) == Some(&entry.at) => continue,
                     number if number <= position => return Err(ReplayError::Fork(entry.at)),
                     number if number > position + 1 => return Err(ReplayError::Gap(time, entry.at)),
                     number => position = number,
                 }
 
                 time = entry.at;
+                replayed.insert(position, time);
                 visit(entry)?;
                 if last == Some(position) {
                     return Ok(0);
@@ -164,6 +173,8 @@ fn apply_change(values: &Values, change: Change, at: Timestamp) -> Result<(), St
                 Some(Content::Log(entries, expiry)) if expiry.is_none_or(|expiry| at < expiry) => entries,
                 _ => Vec::new(),
             };
+            // A backup of Redis may have read the log after this entry was added.
+            entries.retain(|known| *known != value);
             entries.insert(0, value);
             entries.truncate(capacity);
             values.insert(&log, &Content::Log(entries, expires_at)).map(drop)
@@ -230,6 +241,22 @@ mod tests {
         write_journal(dir.path(), 12, &[0, 0]);
 
         assert!(matches!(replay(dir.path(), &Header::sample(1, Some(10), 50), None), Err(ReplayError::Fork(_))));
+    }
+
+    #[test]
+    fn overlapping_files_of_two_instances_are_one_history() {
+        let dir = tempfile::tempdir().expect("a directory");
+        write_journal(dir.path(), 11, &[51, 52, 53]);
+        write_journal(dir.path(), 12, &[52]);
+        write_journal(dir.path(), 13, &[53, 54]);
+
+        assert_eq!(replay(dir.path(), &Header::sample(1, Some(10), 50), None).ok(), Some((14, day(54))));
+    }
+
+    #[test]
+    fn entries_that_the_backup_already_has_are_not_doubled() {
+        assert_eq!(replay_log(vec![entry(2, 9, 100), entry(3, 9, 100)]), [3, 2, 1]);
+        assert_eq!(replay_log(vec![entry(0, 2, 100), entry(1, 2, 100), entry(2, 2, 100)]), [2, 1], "trimmed");
     }
 
     fn entry(value: u8, capacity: usize, days: i64) -> Change {

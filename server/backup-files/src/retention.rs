@@ -11,7 +11,7 @@ use postern_platform::files::remove_if_exists;
 
 use super::backup::Backup;
 use super::catalog::BackupCatalog;
-use super::files::{is_same_lineage, is_scheduled};
+use super::files::{is_locked, is_same_lineage, is_scheduled};
 use super::format::Header;
 use super::journal::{JournalFile, journals_after, last_gap};
 
@@ -25,9 +25,9 @@ type TimeOf = fn(&Header) -> Option<Timestamp>;
 /// Two functions that each give the time of a backup. Retention runs once with each, and keeps a backup if either run
 /// needs it, so that a wrong clock cannot cause good backups to be deleted.
 ///
-/// The first function prefers the store's settled time, which follows a jump of the clock only after the jump has
-/// lasted for a while. The second uses the system clock, but skips a backup if the clock was behind the settled time
-/// and therefore wrong. If the clock was ahead, either time may have been right.
+/// The first function prefers the store's settled time, which catches up with a jump of the clock only slowly.
+/// The second uses the system clock, but skips a backup if the clock was behind the settled time and therefore wrong.
+/// If the clock was ahead, either time may have been right.
 const TIMES: [TimeOf; 2] = [
     |header| Some(header.settled_at.unwrap_or(header.created_at)),
     |header| (header.created_at == header.latest_time()).then_some(header.created_at),
@@ -60,7 +60,7 @@ pub(super) fn prune(
 
     let needed = kept.iter().flat_map(|backup| journals_after(journals, &backup.header));
     let needed: BTreeSet<_> = needed.map(|journal| &journal.path).collect();
-    for journal in journals.iter().filter(|journal| !needed.contains(&journal.path)) {
+    for journal in journals.iter().filter(|journal| !needed.contains(&journal.path) && !is_locked(&journal.path)) {
         // A journal file whose checkpoints cannot be read may belong to another portal. Delete it only if its commit
         // numbers match those of one of this store's backups.
         let mut positions = backups.iter().filter_map(|backup| backup.header.position);
@@ -174,7 +174,8 @@ mod tests {
         };
         let journals = list_journals(dir.path(), &sealer()).expect("a directory");
         let interval = std::time::Duration::from_hours(24);
-        let settings = BackupSettings { dir: dir.path().to_owned(), interval, retention, bucket: None };
+        let settings =
+            BackupSettings { dir: dir.path().to_owned(), data_dir: "data".into(), interval, retention, bucket: None };
         prune(&BackupCatalog { backups: backups.clone(), journals, unreadable: Vec::new() }, &settings, verify)
             .expect("a directory");
 
@@ -208,6 +209,21 @@ mod tests {
     }
 
     #[test]
+    fn backups_are_kept_by_both_times_while_the_settled_time_catches_up() {
+        let mut headers = daily();
+        for day in 1..=10 {
+            let settled_at = Some(Header::sample(0, None, 20_810 + 2 * day).created_at);
+            let number = 100 + day.cast_unsigned();
+            headers.insert(0, Header { settled_at, ..Header::sample(number, Some(number * 10), 21_540 + day) });
+        }
+
+        let (backups, journals) = remaining(headers, Retention { newest: 3, weeks: 0, months: 3 }, |_| Some(""));
+        // By the settled time, 104 and 77 end December and November. By the clock, 100 ends that December.
+        assert_eq!(backups, [110, 109, 108, 104, 100, 77]);
+        assert_eq!(journals, [108, 109, 110]);
+    }
+
+    #[test]
     fn restarts_and_days_without_a_backup_use_no_places() {
         let restarts = (101..=116).rev().map(|number| Header::sample(number, Some(number * 10), 20_900));
         let headers: Vec<_> = restarts.chain(daily()).collect();
@@ -224,7 +240,8 @@ mod tests {
         let catalog = || BackupCatalog::read(dir.path(), &sealer()).expect("a directory");
         let interval = std::time::Duration::from_hours(24);
         let retention = Retention { newest: 1, weeks: 0, months: 0 };
-        let settings = BackupSettings { dir: dir.path().to_owned(), interval, retention, bucket: None };
+        let settings =
+            BackupSettings { dir: dir.path().to_owned(), data_dir: "data".into(), interval, retention, bucket: None };
 
         let mut store = FakeStore::new(dir.path());
         for gap in gaps {
@@ -239,7 +256,7 @@ mod tests {
     #[test]
     fn first_backup_after_a_gap_in_the_journal_is_kept() {
         assert_eq!(remaining_after_gaps(&[0, 0, 0, 0]), [4, 1], "restarts");
-        assert_eq!(remaining_after_gaps(&[0, 1, 0, 0]), [4, 2, 1], "an offline command");
+        assert_eq!(remaining_after_gaps(&[0, 1, 0, 0]), [4, 2, 1], "a lost commit");
         assert_eq!(remaining_after_gaps(&[0, 1 << 50, 0, 0]), [4, 2, 1], "a restore");
     }
 

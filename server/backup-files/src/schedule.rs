@@ -7,14 +7,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use postern_backup::{BackupSealer, BackupStep, Cause, STORE_VERSION};
+use postern_backup::{BackupSealer, BackupStep, History, STORE_VERSION};
 use postern_config::BackupSettings;
 use postern_core::metrics::best_effort;
-use postern_core::port::{Clock as _, Key};
+use postern_core::port::{Cause, Clock as _, Key};
 use postern_platform::SystemClock;
-use postern_platform::files::create_private_dir;
 use postern_platform::telemetry::{format_error_chain, metrics};
-use postern_store::OpenStore;
+use postern_store::check_no_instances;
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 use url::Url;
@@ -23,10 +22,11 @@ use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
 use super::catalog::BackupCatalog;
 use super::directory::BackupDirectory;
-use super::export::{BackupSource, write_file};
-use super::files::{BackupFile, remove_old_partial_files};
+use super::disk::BackupDisk;
+use super::export::{BackupSource, write_backup};
+use super::files::{BackupFile, create_dir_for_service, remove_old_partial_files};
 use super::health::{BackupFailures, BackupHealth};
-use super::journal::Journal;
+use super::recorder::Recorder;
 use super::retention::prune;
 
 /// How often to check whether a backup is due, and to retry a failed one.
@@ -35,97 +35,166 @@ const POLL_INTERVAL: Duration = Duration::from_mins(10);
 /// How often to try again while the bucket cannot be compared with the store, or while the store is marked as emptied.
 const RETRY_INTERVAL: Duration = Duration::from_mins(1);
 
-/// Runs scheduled backups, if enabled.
+/// Makes the scheduled backups of one process, and keeps its journal.
 pub struct BackupSchedule {
-    settings: Option<BackupSettings>,
+    settings: BackupSettings,
     source: BackupSource,
+    directory: BackupDirectory,
+    recorder: Recorder,
     health: Arc<BackupHealth>,
 }
 
+/// What one round of the schedule leaves for the next.
+#[derive(Default)]
+struct Progress {
+    /// The last backup that this process has read back.
+    verified: Option<PathBuf>,
+    /// The files in the bucket that have been compared with the store.
+    compared: Listing,
+    /// Whether old files are deleted. Only a portal does that, because a command may have other settings.
+    prunes: bool,
+}
+
 impl BackupSchedule {
-    /// Creates the scheduler and, if backups are enabled, starts the journal.
+    /// Starts the journal, unless backups are turned off. Call this before the first change to the store.
     ///
     /// # Errors
     ///
-    /// Fails if the journal cannot be started.
-    pub async fn new(
-        settings: Option<BackupSettings>,
-        store: &OpenStore,
+    /// Fails if the journal's thread cannot be started. A directory that cannot be written is only reported to `health`.
+    pub async fn start(
+        settings: Option<&BackupSettings>,
         source: BackupSource,
         health: Arc<BackupHealth>,
-    ) -> io::Result<Self> {
-        if let Some(settings) = settings.as_ref().filter(|_| store.last_commit().is_some()) {
-            let history = source.maintenance.history().await.map_err(io::Error::other)?;
-            let (journal, coverage) = Journal::start(&settings.dir, source.maintenance.backup_sealer(), history)?;
-            store.record_changes(Box::new(journal));
-            health.coverage.get_or_init(|| coverage);
+    ) -> io::Result<Option<Self>> {
+        let mut schedule = None;
+        if let Some((settings, directory)) = settings.cloned().zip(source.directory.clone()) {
+            let recorder = Recorder::start(&settings, &source, Arc::clone(&health)).await?;
+            schedule = Some(Self { settings, source: source.clone(), directory, recorder, health });
         }
-        Ok(Self { settings, source, health })
+
+        // The store's file may have been copied or rolled back while it was closed. Redis logs this checkpoint itself.
+        let BackupSource { maintenance, store, .. } = source;
+        if !store.is_shared() {
+            maintenance.add_checkpoint(maintenance.last_commit().await.map_err(io::Error::other)?).await;
+        }
+        Ok(schedule)
     }
 
-    /// Runs the backup loop until cancelled, and records how each attempt ends.
-    pub fn run(self) -> BoxFuture<'static, ()> {
+    /// Runs the journal and the backup loop until cancelled.
+    pub fn run(self: Arc<Self>) -> BoxFuture<'static, ()> {
         Box::pin(async move {
-            let (Some(settings), Some(directory)) = (&self.settings, &self.source.directory) else { return };
-            directory.scrub_journal(Some(&self.health)).await;
-
-            let mut verified = None;
-            let mut compared = Listing::new();
-            loop {
-                let listed = directory.catalog().await;
-                let highest_uploaded = match &settings.bucket {
-                    Some(url) => {
-                        directory
-                            .mark_loss_in(url, listed.as_ref().unwrap_or(&BackupCatalog::default()), &mut compared)
-                            .await
-                    }
-                    None => Ok(0),
-                };
-                let max_wait = if highest_uploaded.is_ok() { POLL_INTERVAL } else { RETRY_INTERVAL };
-
-                let outcome = match listed {
-                    // If there is no local backup and the bucket could not be compared with the store, postpone the
-                    // backup. Only the bucket can then reveal that the store has lost data, and a new backup could hide
-                    // that loss.
-                    Ok(catalog) if highest_uploaded.is_err() && catalog.highest_number() == 0 => Ok(RETRY_INTERVAL),
-                    Ok(catalog) => {
-                        // Number the backup higher than any in the bucket too, because an operator who downloads a
-                        // single backup picks the one with the highest number.
-                        let after = catalog.highest_number().max(*highest_uploaded.as_ref().unwrap_or(&0));
-                        self.back_up_if_due(settings, directory, &catalog, after, &mut verified).await
-                    }
-                    Err(error) => Err(error),
-                };
-                self.health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
-                let wait = outcome.unwrap_or_else(|error| {
-                    tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
-                    POLL_INTERVAL
-                });
-
-                if let Some(url) = &settings.bucket {
-                    // Upload only if the comparison with the bucket succeeded. Otherwise the new files would hide the
-                    // ones that have not been compared yet.
-                    let copied = async { highest_uploaded.and_then(|_| Bucket::open(url))?.copy(&settings.dir).await };
-                    self.report_upload(url, copied.await);
+            let backups = async {
+                self.directory.scrub_journal(Some(&self.health)).await;
+                let mut progress = Progress { prunes: true, ..Progress::default() };
+                loop {
+                    let wait = self.run_round(&mut progress).await;
+                    self.record_outcome().await;
+                    _ = timeout(wait, self.health.backup_due.notified()).await;
                 }
-                self.record_outcome().await;
-                _ = timeout(wait.min(max_wait), self.health.backup_due.notified()).await;
-            }
+            };
+            tokio::join!(backups, self.recorder.run());
         })
+    }
+
+    /// Writes and uploads the rest of the journal. A portal calls this after its last change.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the journal cannot be written or uploaded.
+    pub fn finish(&self) -> BoxFuture<'_, io::Result<()>> {
+        Box::pin(async move {
+            let flushed = self.recorder.flush().await;
+            flushed.and(self.recorder.upload_last().await)
+        })
+    }
+
+    /// Like [`Self::finish`], for a command. If no backup leads to the command's journal, as after a restore, and no
+    /// portal is running that would make one, this also makes a backup.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a restore would lack the command's changes.
+    pub async fn finish_command(&self) -> io::Result<()> {
+        self.recorder.flush().await?;
+
+        let maintenance = &self.source.maintenance;
+        let catalog = self.directory.catalog().await?;
+        let history = self.directory.history().await?;
+        let newest = catalog.newest_of(maintenance.store_identity(), &history);
+        if !newest.is_some_and(|newest| self.is_continued(newest, &history))
+            && (!self.source.store.is_shared() || check_no_instances(maintenance.store()).await.is_ok())
+        {
+            self.run_round(&mut Progress::default()).await;
+            let BackupFailures { backup, upload, .. } = self.health.failures();
+            if let Some(failure) = backup.or(upload) {
+                return Err(io::Error::other(failure));
+            }
+        }
+
+        self.recorder.allow_uploads().await;
+        self.finish().await
+    }
+
+    /// Compares the bucket with the store, makes a backup if one is due, and uploads the files. Returns how long to
+    /// wait before the next round.
+    async fn run_round(&self, progress: &mut Progress) -> Duration {
+        let Self { settings, directory, .. } = self;
+        let listed = directory.catalog().await;
+        let highest_uploaded = match &settings.bucket {
+            Some(url) => {
+                let empty = BackupCatalog::default();
+                directory.mark_loss_in(url, listed.as_ref().unwrap_or(&empty), &mut progress.compared).await
+            }
+            None => Ok(0),
+        };
+        let mut max_wait = RETRY_INTERVAL;
+        if highest_uploaded.is_ok() {
+            self.recorder.allow_uploads().await;
+            max_wait = POLL_INTERVAL;
+        }
+
+        let outcome = match listed {
+            // If there is no local backup and the bucket could not be compared with the store, postpone the backup.
+            // Only the bucket can then reveal that the store has lost data, and a new backup could hide that loss.
+            Ok(catalog) if highest_uploaded.is_err() && catalog.highest_number() == 0 => Ok(RETRY_INTERVAL),
+            Ok(catalog) => {
+                // Number the backup higher than any in the bucket too, because an operator who downloads a single
+                // backup picks the one with the highest number.
+                let after = catalog.highest_number().max(*highest_uploaded.as_ref().unwrap_or(&0));
+                self.back_up_if_due(&catalog, after, progress).await
+            }
+            Err(error) => Err(error),
+        };
+        self.health.failures.lock().backup = outcome.as_ref().err().map(ToString::to_string);
+        let wait = outcome.unwrap_or_else(|error| {
+            tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
+            POLL_INTERVAL
+        });
+
+        if let Some(url) = &settings.bucket {
+            // Upload only if the comparison with the bucket succeeded. Otherwise the new files would hide the ones that
+            // have not been compared yet.
+            let copied = async {
+                let backups = highest_uploaded.and_then(|_| Bucket::open(url))?.copy(&settings.dir).await;
+                // The recorder reports a failure of its own upload.
+                let journals = self.recorder.upload_all().await.unwrap_or(0);
+                Ok(backups? + journals)
+            };
+            self.report_upload(url, copied.await);
+        }
+        wait.min(max_wait)
     }
 
     /// Makes a backup if one is due, and returns how long to wait before checking again. `after` is the highest backup
     /// number in the directory and the bucket.
     async fn back_up_if_due(
         &self,
-        settings: &BackupSettings,
-        directory: &BackupDirectory,
         catalog: &BackupCatalog,
         after: u64,
-        verified: &mut Option<PathBuf>,
+        progress: &mut Progress,
     ) -> io::Result<Duration> {
-        create_private_dir(&settings.dir)?;
-        if directory.mark_loss(catalog).await?
+        create_dir_for_service(&self.settings.dir)?;
+        if self.directory.mark_loss(catalog).await?
             && self.source.maintenance.is_emptied().await.map_err(io::Error::other)?
         {
             // Skip the backup without counting it as failed, because that failure would still be reported after the
@@ -134,14 +203,17 @@ impl BackupSchedule {
             return Ok(RETRY_INTERVAL);
         }
 
-        let wait = self.time_until_due(settings, catalog, verified).await?;
+        let wait = self.time_until_due(catalog, &mut progress.verified).await?;
         if !wait.is_zero() {
             return Ok(wait);
         }
 
-        let path = self.back_up(settings, directory, after).await?;
+        let path = self.back_up(after).await?;
+        if progress.prunes {
+            self.prune().await?;
+        }
         tracing::info!(path = %path.display(), "backup made");
-        *verified = Some(path);
+        progress.verified = Some(path);
         Ok(POLL_INTERVAL)
     }
 
@@ -150,7 +222,9 @@ impl BackupSchedule {
     async fn record_outcome(&self) {
         let maintenance = &self.source.maintenance;
         let recorded = match self.health.failures() {
-            BackupFailures { backup: Some(_), .. } => maintenance.record_backup_failure(BackupStep::Write).await,
+            BackupFailures { backup: Some(_), .. } | BackupFailures { journal: Some(_), .. } => {
+                maintenance.record_backup_failure(BackupStep::Write).await
+            }
             BackupFailures { upload: Some(_), .. } => maintenance.record_backup_failure(BackupStep::Upload).await,
             BackupFailures { .. } => maintenance.record_backup_success().await,
         };
@@ -177,12 +251,7 @@ impl BackupSchedule {
 
     /// Returns the time until the next backup is due, and updates the last-backup metric. `verified` is the last backup
     /// that this process has read back.
-    async fn time_until_due(
-        &self,
-        settings: &BackupSettings,
-        catalog: &BackupCatalog,
-        verified: &mut Option<PathBuf>,
-    ) -> io::Result<Duration> {
+    async fn time_until_due(&self, catalog: &BackupCatalog, verified: &mut Option<PathBuf>) -> io::Result<Duration> {
         let maintenance = &self.source.maintenance;
         let history = maintenance.history().await.map_err(io::Error::other)?;
         let Some(newest) = catalog.newest_of(maintenance.store_identity(), &history).cloned() else {
@@ -193,16 +262,23 @@ impl BackupSchedule {
         if verified.as_ref() != Some(&newest.path) && !self.is_readable(newest.clone()).await? {
             return Ok(Duration::ZERO);
         }
-        *verified = Some(newest.path);
+        *verified = Some(newest.path.clone());
         metrics::set(metrics::LAST_BACKUP, newest.header.created_at.unix_secs());
 
-        // A new backup is due at once after an upgrade, a restore, an accepted loss or a gap in the journal, because
-        // the store's current state can then no longer be reached from the newest backup.
-        let later = newest.header.checkpoint.and_then(|id| history.checkpoints_after(id)).unwrap_or_default();
-        let is_continued = newest.header.store_version == STORE_VERSION
+        Ok(if self.is_continued(&newest, &history) {
+            self.settings.interval.saturating_sub(age)
+        } else {
+            Duration::ZERO
+        })
+    }
+
+    /// Returns whether the journal leads from `backup` to the store's current state. It does not after an upgrade, a
+    /// restore, an accepted loss or a gap in the journal, so a new backup is then due at once.
+    fn is_continued(&self, Backup { header, .. }: &Backup, history: &History) -> bool {
+        let later = header.checkpoint.and_then(|id| history.checkpoints_after(id)).unwrap_or_default();
+        header.store_version == STORE_VERSION
             && later.iter().all(|checkpoint| checkpoint.cause == Cause::Routine)
-            && self.health.coverage.get().is_none_or(|coverage| coverage.covers_changes_since(&newest.header));
-        Ok(if is_continued { settings.interval.saturating_sub(age) } else { Duration::ZERO })
+            && self.health.coverage().is_none_or(|coverage| coverage.covers_changes_since(header))
     }
 
     async fn is_readable(&self, backup: Backup) -> io::Result<bool> {
@@ -210,22 +286,28 @@ impl BackupSchedule {
         Ok(spawn_blocking(move || verify(&backup, &sealer).is_some()).await?)
     }
 
-    async fn back_up(&self, settings: &BackupSettings, directory: &BackupDirectory, after: u64) -> io::Result<PathBuf> {
+    async fn back_up(&self, after: u64) -> io::Result<PathBuf> {
+        let settings = &self.settings;
+        let disk = BackupDisk::new(settings);
+        disk.check_room()?;
         let mut file = BackupFile::create_scheduled(&settings.dir, SystemClock.now())?;
-        let contents = write_file(&self.source, &mut file, after, false).await?;
+        let append = |chunk: &[u8]| file.append(chunk).and_then(|()| disk.check_room());
+        let contents = write_backup(&self.source, after, false, append).await?;
         let path = spawn_blocking(|| file.finish()).await??;
 
         metrics::set(metrics::LAST_BACKUP, SystemClock.now().unix_secs());
         for (id, count) in contents.by_master_key {
             ::metrics::gauge!(metrics::SEALED_RECORDS, "master_key" => id).set(metrics::to_f64(count));
         }
-
-        remove_old_partial_files(&settings.dir)?;
-        let (ancestors, _) = directory.partition_files().await?;
-        let settings = settings.clone();
-        let sealer = self.source.maintenance.backup_sealer();
-        spawn_blocking(move || prune(&ancestors, &settings, |backup| verify(backup, &sealer))).await??;
         Ok(path)
+    }
+
+    async fn prune(&self) -> io::Result<()> {
+        remove_old_partial_files(&self.settings.dir)?;
+        let (ancestors, _) = self.directory.partition_files().await?;
+        let settings = self.settings.clone();
+        let sealer = self.source.maintenance.backup_sealer();
+        spawn_blocking(move || prune(&ancestors, &settings, |backup| verify(backup, &sealer))).await?
     }
 }
 

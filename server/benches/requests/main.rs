@@ -122,6 +122,9 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
     if is_selected("replica") {
         replica::measure(&[Build::this()]).await;
     }
+    if is_selected("journal") {
+        replica::measure_journal().await;
+    }
     if is_selected("codes of a service") {
         print_headings(
             "Send, deliver and validate | CPU time | Portal's code | Ratio | Redis CPU time | Portal's code",

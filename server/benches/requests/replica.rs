@@ -1,6 +1,6 @@
-//! What waiting for a distant Redis replica costs a sign-in with a passkey.
+//! What a sign-in with a passkey pays for safety on Redis: for waiting for a distant replica, and for the journal.
 
-use crate::deployment::{Build, Deployment, StoreKind};
+use crate::deployment::{Build, Deployment, Setup, StoreKind};
 use crate::load::Measurement;
 use crate::sign_in::{self, Factor, Step, User};
 use crate::{ROUNDS, print_headings};
@@ -18,15 +18,31 @@ const CASES: [Case; 3] = [
     Case { store: StoreKind::Replicated, people_at_once: 1, sign_ins_per_round: 16 },
 ];
 
-/// Prints a row for each case and build. Their rounds alternate, because the speed of a machine drifts.
+/// Prints a row for each case and build.
 pub async fn measure(builds: &[Build]) {
     let mut rows = Vec::new();
     for case in CASES {
         for build in builds {
-            rows.push(Row::prepare(case, build).await);
+            let title = format!("{}{}", case.store, build.suffix);
+            rows.push(Row::prepare(case, title, build.start(case.store, None).await).await);
         }
     }
+    compare(rows).await;
+}
 
+/// Prints a row with the journal, and one without it.
+pub async fn measure_journal() {
+    let mut rows = Vec::new();
+    for (title, every) in [("Redis with the journal", "24h"), ("Redis without the journal", "never")] {
+        let mut setup = Setup::new(StoreKind::Redis).await;
+        setup.process.set("POSTERN_BACKUP_EVERY", every);
+        rows.push(Row::prepare(CASES[0], title.to_owned(), setup.start(1).await).await);
+    }
+    compare(rows).await;
+}
+
+/// The rounds of the rows alternate, because the speed of a machine drifts.
+async fn compare(mut rows: Vec<Row>) {
     for _ in 0..=ROUNDS {
         for row in &mut rows {
             row.run_round().await;
@@ -48,10 +64,9 @@ struct Row {
 }
 
 impl Row {
-    async fn prepare(Case { store, people_at_once, sign_ins_per_round }: Case, build: &Build) -> Self {
-        let portal = build.start(store, None).await;
+    async fn prepare(Case { people_at_once, sign_ins_per_round, .. }: Case, title: String, portal: Deployment) -> Self {
         let users = sign_in::sign_up(&portal, 0..sign_ins_per_round, Factor::Passkey).await;
-        Self { title: format!("{store}{}", build.suffix), people_at_once, portal, users, rounds: Vec::new() }
+        Self { title, people_at_once, portal, users, rounds: Vec::new() }
     }
 
     async fn run_round(&mut self) {

@@ -8,11 +8,18 @@ use postern_backup::Maintenance;
 use postern_backup_files::{Backup, BackupCatalog, BackupFailures, is_journal};
 use postern_config::BackupSettings;
 use postern_core::model::Timestamp;
+use postern_platform::files::check_writable;
 
-/// Returns the advice for a portal that makes no scheduled backups, because `backup.dir` is not set.
+/// Returns the advice for a portal that makes no scheduled backups, because it is a demo or they are turned off.
 pub fn unscheduled() -> Finding {
-    Check::Backup
-        .finding(Advice, "backups are not scheduled; set backup.dir, or run `postern backup BACKUP_DIR` from cron")
+    Check::Backup.finding(Advice, "backups are not scheduled, because this is a demo or backup.every is never")
+}
+
+/// Reports a directory that this process cannot write to. A serving portal reports its failed attempts instead.
+pub(crate) fn judge_directory(settings: &BackupSettings) -> Option<Finding> {
+    let error = check_writable(&settings.dir).err()?;
+    let dir = settings.dir.display();
+    Some(Check::Backup.finding(Problem, format!("cannot write to {dir}: {error}; set backup.dir to a writable folder")))
 }
 
 /// Reports the backups whose header cannot be read.
@@ -69,7 +76,12 @@ pub(crate) fn judge_attempts(settings: &BackupSettings, failures: BackupFailures
         None => Check::BackupUpload.finding(Good, format!("no failure to upload to {bucket} has been noticed")),
     });
 
-    backup.into_iter().chain(upload)
+    let journal = failures.journal.map(|error| {
+        Check::Backup
+            .finding(Problem, format!("the journal cannot be written, so a restore would lose changes: {error}"))
+    });
+
+    backup.into_iter().chain(journal).chain(upload)
 }
 
 /// Verifies a backup by reading the whole file, with blocking I/O. Returns a finding if any part of the backup cannot

@@ -277,8 +277,9 @@ impl Sources {
 
         let mut findings = vec![backups::judge_age(settings, newest.as_ref(), self.backend.now())];
         findings.extend(backups::judge_headers(&catalog));
-        if let Some(serving) = &self.serving {
-            findings.extend(backups::judge_attempts(settings, serving.backups.failures()));
+        match &self.serving {
+            Some(serving) => findings.extend(backups::judge_attempts(settings, serving.backups.failures())),
+            None => findings.extend(backups::judge_directory(settings)),
         }
         Ok(findings)
     }

@@ -8,9 +8,10 @@ use anyhow::{Context as _, Result, ensure};
 use postern_admin::checks::Severity::Problem;
 use postern_config::Config;
 use postern_listener::{Certificate, bind_error};
+use postern_platform::files::check_writable;
 use postern_platform::telemetry::format_error_chain;
 
-use super::check::{check_writable, probe_mail, probe_store};
+use super::check::{probe_mail, probe_store};
 use super::doctor;
 use crate::commands::Connection;
 use crate::output::outln;

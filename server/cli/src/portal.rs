@@ -65,9 +65,9 @@ pub struct CommandServices {
 impl CommandServices {
     /// Returns a checker that runs the monitored checks on these services. `serving` is `None` unless this process is
     /// the running portal.
-    pub fn into_checker(self, config: &Config, store: OpenStore, serving: Option<Serving>) -> Checker {
+    pub fn into_checker(self, config: &Config, serving: Option<Serving>) -> Checker {
         let further_checks = organisation::monitored_checks(&self.organisation);
-        let Self { backend, admin, maintenance, .. } = self;
+        let Self { backend, admin, maintenance, backup: BackupSource { store, .. }, .. } = self;
         let backups = config.backup.clone();
         Checker::new(Sources { backend, admin, maintenance, store, backups, serving, further_checks })
     }

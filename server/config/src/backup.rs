@@ -7,15 +7,16 @@ use postern_identity::settings;
 use postern_identity::settings::{Field, ParseResult, expected, optional, setting};
 use url::Url;
 
-use super::parse;
+use super::demo;
+use super::parse::{self, NEVER};
 
 settings! {
     struct BackupSection {
-        /// Directory in which Postern makes scheduled backups, preferably on another disk. If unset, Postern makes no
-        /// scheduled backups.
+        /// Directory in which Postern keeps its backups and its journal, preferably on another disk. The default is the folder
+        /// `backups` in `data_dir`. A demo makes backups only if this is set.
         dir: Option<PathBuf> = optional("backup.dir", parse::directory),
-        /// Time between scheduled backups: 1h to 720h.
-        interval: Duration = setting("backup.every", "24h", parse::duration(1..=720, "h")),
+        /// Time between scheduled backups: 1h to 720h. `never` turns off both the backups and the journal.
+        interval: Option<Duration> = setting("backup.every", "24h", parse_interval),
         /// How many scheduled backups to keep, counting one for each `backup.every`. Add two more numbers to keep
         /// weekly and monthly backups too: `14,8,12` keeps the latest 14, plus 8 weekly and 12 monthly backups.
         retention: Retention = setting("backup.keep", "14", parse_retention).allow_array(),
@@ -28,6 +29,8 @@ settings! {
 #[derive(Clone, Debug)]
 pub struct BackupSettings {
     pub dir: PathBuf,
+    /// The directory of the embedded store, for which backups must leave room.
+    pub data_dir: PathBuf,
     pub interval: Duration,
     pub retention: Retention,
     pub bucket: Option<Url>,
@@ -44,9 +47,26 @@ pub struct Retention {
 
 pub(super) fn section() -> Field<Option<BackupSettings>> {
     BackupSection::section().validate(|BackupSection { dir, interval, retention, bucket }, reader| {
-        reader.require_with("backup.dir", "backup.bucket");
-        Some(dir.map(|dir| BackupSettings { dir, interval, retention, bucket }))
+        let Some(interval) = interval else {
+            if bucket.is_some() {
+                reader.error("backup.bucket", "has no effect while backup.every is never; remove one of the two");
+            }
+            return Some(None);
+        };
+
+        let data_dir = PathBuf::from(reader.text("data_dir")?);
+        let is_on = demo::is_real_portal(reader) || dir.is_some() || bucket.is_some();
+        let dir = dir.unwrap_or_else(|| data_dir.join("backups"));
+        Some(is_on.then_some(BackupSettings { dir, data_dir, interval, retention, bucket }))
     })
+}
+
+fn parse_interval(text: &str) -> ParseResult<Option<Duration>> {
+    if text == NEVER {
+        return Ok(None);
+    }
+    let interval = parse::duration(1..=720, "h")(text);
+    interval.map(Some).map_err(|_| expected(format!("a duration from 1h to 720h, or {NEVER}"), text))
 }
 
 fn parse_retention(text: &str) -> ParseResult<Retention> {

@@ -35,6 +35,20 @@ pub fn remove_if_exists(path: &Path) -> io::Result<()> {
     }
 }
 
+/// Checks that this process can create files in `dir`, or can create `dir` itself. Leaves nothing behind.
+///
+/// # Errors
+///
+/// Fails if it cannot.
+pub fn check_writable(dir: &Path) -> io::Result<()> {
+    // Find the nearest path that exists, without following symbolic links. A dangling link, such as one to an unmounted
+    // volume, then makes the check fail instead of being skipped.
+    let existing = dir.ancestors().find(|path| path.symlink_metadata().is_ok()).unwrap_or_else(|| Path::new("."));
+    let probe = existing.join(format!(".postern-check-{}", std::process::id()));
+    File::options().write(true).create_new(true).open(&probe)?;
+    fs::remove_file(probe)
+}
+
 /// Returns how many more bytes an ordinary user can write to the file system that holds `file`.
 ///
 /// # Errors

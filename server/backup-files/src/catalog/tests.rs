@@ -1,5 +1,5 @@
-use postern_backup::{Cause, Checkpoint, Scratch, ValueKind};
-use postern_core::port::{Clock as _, Content, Key};
+use postern_backup::{Scratch, ValueKind};
+use postern_core::port::{Cause, Checkpoint, Clock as _, Content, Key};
 use postern_platform::SystemClock;
 use redb::backends::InMemoryBackend;
 use tempfile::TempDir;

@@ -1,7 +1,8 @@
 //! The parts of a journal file.
 
-use postern_backup::{Checkpoint, Point, checkpoints_key};
+use postern_backup::Point;
 use postern_core::model::Timestamp;
+use postern_core::port::{Checkpoint, checkpoints_key};
 use postern_store::Change;
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,4 @@
-//! The journal, which records the embedded store's changes between backups for point-in-time recovery.
+//! The journal, which records a store's changes between backups for point-in-time recovery.
 //!
 //! A file consists of the following. Numbers are big-endian, and a *frame* begins with its length in 4 bytes.
 //!

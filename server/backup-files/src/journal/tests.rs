@@ -3,20 +3,25 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use postern_backup::{BackupSealer, Cause, Checkpoint, History};
+use postern_backup::{BackupSealer, History};
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Content, Key, StoredValue};
+use postern_core::port::{Cause, Checkpoint, Content, Key, StoredValue};
 use postern_platform::SystemEntropy;
 use postern_store::{Change, ChangeLog as _};
 use sha2::{Digest as _, Sha256};
 
 use super::entry::{MAGIC, MARK_LEN, sync_mark};
 use super::*;
+use crate::disk::BackupDisk;
 use crate::files::BackupFile;
 use crate::format::{Encoder, FormatError, Header, encode, frame};
 
 pub fn sealer() -> BackupSealer {
     BackupSealer::new(&[Secret::new([1; 32])], Arc::new(SystemEntropy)).expect("a master key")
+}
+
+fn disk(dir: &Path) -> BackupDisk {
+    BackupDisk { dir: dir.to_owned(), store_file: dir.join("store") }
 }
 
 /// A fake store. Cloning it simulates copying the store file.
@@ -35,7 +40,7 @@ impl FakeStore {
     /// Simulates a start of the store, followed by one commit for each character of `commits`. Each commit appends its
     /// character to a log. Returns a copy of the store after each commit.
     pub fn run(&mut self, commits: &str) -> Vec<Self> {
-        let (journal, _) = Journal::start(&self.dir, sealer(), self.history.clone()).expect("a thread");
+        let journal = Journal::start(disk(&self.dir), sealer(), self.history.clone()).expect("a thread");
         let checkpoint = Checkpoint::new(&SystemEntropy, self.history.position, Cause::Routine);
         self.history.checkpoints.insert(0, checkpoint);
         journal.record(self.next_commit(), vec![Change::Appended(checkpoint.log_entry())]);
@@ -55,7 +60,7 @@ impl FakeStore {
         self.backups += 1;
         let checkpoint = Some(self.history.checkpoints[0].id);
         let entries = self.history.checkpoints.iter().take(3).map(|it| it.log_entry().value).collect();
-        let log = StoredValue { key: postern_backup::checkpoints_key(), content: Content::Log(entries, None) };
+        let log = StoredValue { key: postern_core::port::checkpoints_key(), content: Content::Log(entries, None) };
 
         let (mut encoder, header) =
             Encoder::begin(&Header { checkpoint, ..Header::sample(self.backups, self.history.position, 0) });
@@ -150,4 +155,20 @@ fn file_of_the_old_format_is_not_listed_but_one_with_a_damaged_version_is() {
     let files = list_journals(dir.path(), &sealer()).expect("a directory");
 
     assert_eq!(files.iter().map(|file| file.first).collect::<Vec<_>>(), [2]);
+}
+
+#[test]
+fn journal_stops_before_it_takes_the_room_of_the_store() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let store = std::fs::File::create(disk(dir.path()).store_file).expect("a file");
+    let journal_files = || list_journals(dir.path(), &sealer()).expect("a directory").len();
+
+    // The file is sparse, so it takes no room itself.
+    store.set_len(postern_platform::files::free_space(&store).expect("a size") * 2).expect("a file");
+    FakeStore::new(dir.path()).run("a");
+    assert_eq!(journal_files(), 0);
+
+    store.set_len(0).expect("a file");
+    FakeStore::new(dir.path()).run("a");
+    assert_ne!(journal_files(), 0);
 }

@@ -9,21 +9,26 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
-use postern_backup::{BackupSealer, Checkpoint, History, MAX_COMMIT_DISTANCE};
+use postern_backup::{BackupSealer, History, MAX_COMMIT_DISTANCE, Point};
 use postern_core::model::Timestamp;
-use postern_core::port::Clock as _;
+use postern_core::port::{Checkpoint, Clock as _};
 use postern_platform::SystemClock;
 use postern_store::{Change, ChangeLog, JoinOnDrop};
 use sha2::{Digest as _, Sha256};
+use tokio::task::spawn_blocking;
 
 use super::entry::{Entry, MAGIC, sync_mark};
 use super::file::list_journals;
 use super::reader::JournalReader;
+use crate::disk::BackupDisk;
 use crate::files;
 use crate::format::{Header, encode, frame};
 
 /// How often the journal file is rotated, so that old files can be uploaded and pruned.
 const ROTATION_INTERVAL: Duration = Duration::from_hours(1);
+
+/// The size at which the journal file is rotated, because a file that has grown is uploaded again as a whole.
+const ROTATION_BYTES: usize = 8 << 20;
 
 /// Maximum number of queued commits. Excess commits are dropped, leaving a gap in the journal.
 const QUEUE_CAPACITY: usize = 4_096;
@@ -38,43 +43,74 @@ const RECENT_CHECKPOINTS: usize = 100;
 /// The checkpoints before a commit, newest first.
 type Ancestry = Arc<Vec<Checkpoint>>;
 
-/// Handle to the journal writer thread. Dropping it writes and syncs the queued changes.
+enum Message {
+    Commit(Entry, Ancestry),
+    /// Asks for a sync. The sender is dropped when that has ended.
+    Flush(SyncSender<()>),
+}
+
+/// Handle to the journal writer thread. Dropping the last clone writes and syncs the queued changes.
+#[derive(Clone)]
 pub(crate) struct Journal {
     /// The most recent checkpoints. They are tracked here rather than on the writer thread, because a full queue may
     /// drop the commit that logs a checkpoint.
-    ancestry: Mutex<Ancestry>,
+    ancestry: Arc<Mutex<Ancestry>>,
+    pub coverage: JournalCoverage,
     // Drop order matters: closing this channel stops the thread before it is joined.
-    entries: SyncSender<(Entry, Ancestry)>,
-    _thread: JoinOnDrop,
+    messages: SyncSender<Message>,
+    _thread: Arc<JoinOnDrop>,
 }
 
 impl Journal {
-    /// Starts or resumes the journal in `dir`, for an embedded store with this history.
-    pub fn start(dir: &Path, sealer: BackupSealer, mut history: History) -> io::Result<(Self, JournalCoverage)> {
+    /// Starts or resumes the journal, for the commits that follow `history`.
+    pub fn start(disk: BackupDisk, sealer: BackupSealer, mut history: History) -> io::Result<Self> {
         let last = history.position.unwrap_or_default();
-        let since = coverage_start(dir, &history, &sealer).unwrap_or(last);
-        let coverage = JournalCoverage(Arc::new(Mutex::new(CommitRange { since, last })));
+        let since = coverage_start(&disk.dir, &history, &sealer).unwrap_or(last);
+        let coverage = JournalCoverage(Arc::new(Mutex::new(CommitRange { since, last, failure: None })));
 
-        let (sender, entries) = sync_channel(QUEUE_CAPACITY);
-        let writer = JournalWriter { dir: dir.to_owned(), sealer, file: None, coverage: coverage.clone() };
-        let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
+        let (messages, receiver) = sync_channel(QUEUE_CAPACITY);
+        let writer = JournalWriter { disk, sealer, file: None, coverage: coverage.clone() };
+        let thread = Arc::new(JoinOnDrop::spawn("journal", move || writer.run(&receiver))?);
 
         history.checkpoints.truncate(RECENT_CHECKPOINTS);
-        Ok((Self { ancestry: Mutex::new(Arc::new(history.checkpoints)), entries: sender, _thread: thread }, coverage))
+        Ok(Self { ancestry: Arc::new(Mutex::new(Arc::new(history.checkpoints))), coverage, messages, _thread: thread })
     }
-}
 
-impl ChangeLog for Journal {
-    fn record(&self, number: u64, changes: Vec<Change>) {
-        let entry = Entry { at: SystemClock.now(), number, changes };
+    /// Queues a commit, without waiting.
+    pub fn add(&self, entry: Entry) {
         let mut ancestry = self.ancestry.lock();
         let before = Arc::clone(&ancestry);
         for checkpoint in entry.checkpoints() {
             *ancestry = Arc::new([checkpoint].iter().chain(&**ancestry).take(RECENT_CHECKPOINTS).copied().collect());
         }
 
-        // If the queue is full, drop the entry. The writer notices the gap from the commit number of the next entry.
-        let _ = self.entries.try_send((entry, before));
+        // No backup precedes the first checkpoint, so earlier commits could never be replayed.
+        if !ancestry.is_empty() {
+            // If the queue is full, drop the entry. The writer notices the gap from the number of the next entry.
+            let _ = self.messages.try_send(Message::Commit(entry, before));
+        }
+    }
+
+    /// Returns the state of the store after `last`, the commit that was added last.
+    pub fn point(&self, last: u64) -> Option<Point> {
+        Some(Point { checkpoint: self.ancestry.lock().first()?.id, position: Some(last) })
+    }
+
+    /// Waits until the queued commits are on the disk, or have [failed](JournalCoverage::failure).
+    pub async fn flush(&self) {
+        let messages = self.messages.clone();
+        let flush = move || {
+            let (sender, done) = sync_channel(0);
+            _ = messages.send(Message::Flush(sender));
+            _ = done.recv();
+        };
+        _ = spawn_blocking(flush).await;
+    }
+}
+
+impl ChangeLog for Journal {
+    fn record(&self, number: u64, changes: Vec<Change>) {
+        self.add(Entry { at: SystemClock.now(), number, changes });
     }
 }
 
@@ -95,6 +131,8 @@ struct CommitRange {
     /// The exclusive lower bound.
     since: u64,
     last: u64,
+    /// Why the last commit could not be written.
+    failure: Option<String>,
 }
 
 impl CommitRange {
@@ -111,12 +149,16 @@ impl JournalCoverage {
         let since = self.0.lock().since;
         // Do not compare the backup's position with `last`, because the backup's last commit may still be waiting to be
         // written to the journal.
-        backup.position.is_some_and(|position| (since..since + MAX_COMMIT_DISTANCE).contains(&position))
+        backup.position.is_some_and(|position| position.wrapping_sub(since) < MAX_COMMIT_DISTANCE)
     }
 
     /// Returns the number of the last commit that was written.
     pub fn last(&self) -> u64 {
         self.0.lock().last
+    }
+
+    pub fn failure(&self) -> Option<String> {
+        self.0.lock().failure.clone()
     }
 
     /// Marks everything that the journal has recorded so far as unusable, by recording a gap after all existing
@@ -130,12 +172,12 @@ impl JournalCoverage {
 
     fn add(&self, number: u64) {
         let mut commits = self.0.lock();
-        *commits = CommitRange { since: commits.since_after(number), last: number };
+        *commits = CommitRange { since: commits.since_after(number), last: number, failure: None };
     }
 }
 
 struct JournalWriter {
-    dir: PathBuf,
+    disk: BackupDisk,
     sealer: BackupSealer,
     file: Option<OpenFile>,
     coverage: JournalCoverage,
@@ -145,6 +187,8 @@ struct OpenFile {
     file: File,
     path: PathBuf,
     created_at: Timestamp,
+    /// The size of its entries in bytes.
+    size: usize,
     ancestry: Ancestry,
     hash: Sha256,
     /// The pending file header, which is written together with the first entry.
@@ -156,31 +200,32 @@ struct OpenFile {
 }
 
 impl JournalWriter {
-    fn run(mut self, entries: &Receiver<(Entry, Ancestry)>) {
-        let mut is_failing = false;
+    fn run(mut self, messages: &Receiver<Message>) {
         loop {
             let sync_at = self.file.as_ref().and_then(|file| file.sync_at);
             let received = match sync_at.map(|at| at.saturating_duration_since(Instant::now())) {
                 // When a sync is due, do it before taking another entry. Otherwise a queue that is never empty would
                 // delay the sync for ever.
                 Some(Duration::ZERO) => Err(RecvTimeoutError::Timeout),
-                wait => entries.recv_timeout(wait.unwrap_or(Duration::MAX)),
+                wait => messages.recv_timeout(wait.unwrap_or(Duration::MAX)),
             };
-            let result = match received {
-                Ok((entry, ancestry)) => self.append(&entry, &ancestry),
-                Err(_) if sync_at.is_some() => self.sync(),
-                Err(_) => return,
+            let result = match &received {
+                Ok(Message::Commit(entry, ancestry)) => self.append(entry, ancestry),
+                Err(_) if sync_at.is_none() => return,
+                Ok(Message::Flush(_)) | Err(_) => self.sync(),
             };
 
-            if let Err(error) = &result {
+            if let Err(error) = result {
                 self.abandon_file();
-                if !is_failing {
-                    let dir = self.dir.display();
+                if self.coverage.0.lock().failure.replace(error.to_string()).is_none() {
+                    let dir = self.disk.dir.display();
                     tracing::error!(%error, "the journal in {dir} (backup.dir) cannot be written: changes are saved, \
                                              but only the next backup will contain them");
                 }
             }
-            is_failing = result.is_err();
+            if let Ok(Message::Flush(done)) = received {
+                drop(done);
+            }
         }
     }
 
@@ -189,15 +234,16 @@ impl JournalWriter {
         let is_current = |file: &OpenFile| {
             !is_invalidated
                 && Arc::ptr_eq(&file.ancestry, ancestry)
+                && file.size < ROTATION_BYTES
                 && file.created_at.until(entry.at) < ROTATION_INTERVAL
         };
         if !self.file.as_ref().is_some_and(is_current) {
             self.sync()?;
             self.file = Some(self.create_file(entry, Arc::clone(ancestry))?);
-            File::open(&self.dir)?.sync_all()?;
+            File::open(&self.disk.dir)?.sync_all()?;
         }
 
-        let Some(OpenFile { file, hash, header, sync_at, mark, .. }) = &mut self.file else { return Ok(()) };
+        let Some(OpenFile { file, size, hash, header, sync_at, mark, .. }) = &mut self.file else { return Ok(()) };
         let bytes = frame(&encode(entry));
         hash.update(&bytes);
         let encrypted_hash = frame(&self.sealer.seal(&hash.clone().finalize().into()));
@@ -205,6 +251,7 @@ impl JournalWriter {
 
         file.write_all(&[&header[..], &bytes, &encrypted_hash].concat())?;
         header.clear();
+        *size += bytes.len() + encrypted_hash.len();
         self.coverage.add(entry.number);
 
         let checkpoint = entry.checkpoints().last().or(ancestry.first().copied());
@@ -214,18 +261,30 @@ impl JournalWriter {
     }
 
     fn create_file(&self, first: &Entry, ancestry: Ancestry) -> io::Result<OpenFile> {
-        let (path, file) = files::new_journal(&self.dir, first.at, first.number)?;
+        self.disk.check_room()?;
+        let (path, file) = files::new_journal(&self.disk.dir, first.at, first.number)?;
         let since = self.coverage.0.lock().since_after(first.number);
         let header = [MAGIC, &since.to_be_bytes(), &frame(&encode(&*ancestry))].concat();
         let hash = Sha256::new_with_prefix(&header);
-        Ok(OpenFile { file, path, created_at: first.at, ancestry, hash, header, sync_at: None, mark: Vec::new() })
+        Ok(OpenFile {
+            file,
+            path,
+            created_at: first.at,
+            size: 0,
+            ancestry,
+            hash,
+            header,
+            sync_at: None,
+            mark: Vec::new(),
+        })
     }
 
     fn sync(&mut self) -> io::Result<()> {
         let Some(open) = self.file.as_mut().filter(|file| file.sync_at.is_some()) else { return Ok(()) };
         open.file.sync_data()?;
         open.sync_at = None;
-        open.file.write_all(&open.mark)
+        open.file.write_all(&open.mark)?;
+        self.disk.check_room()
     }
 
     /// Closes the file after an error. Deletes it if it has no complete entry, so that a full disk does not accumulate a

@@ -3,11 +3,13 @@
 use std::io::ErrorKind::{ConnectionRefused, InvalidInput, NotADirectory, NotFound};
 use std::path::Path;
 use std::pin::pin;
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Result, bail, ensure};
 use futures::stream::{self, Stream, StreamExt as _};
-use postern_config::{Config, Mail};
+use postern_backup_files::BackupSchedule;
+use postern_config::{BackupSettings, Config, Mail};
 use postern_core::model::Secret;
 use postern_platform::process;
 use postern_store::EmbeddedStore;
@@ -20,7 +22,6 @@ use tokio::time::timeout;
 use super::execute::execute;
 use super::protocol::{Request, SudoUser};
 use super::socket::{check_server, peer, socket_path};
-use crate::launch;
 use crate::portal::Portal;
 use crate::reply::{Failure, Output, Reply};
 use crate::text::json_line;
@@ -47,20 +48,25 @@ pub(super) async fn send(
 
     let services = portal.open(config).await?;
     let user = process::current_actor_name();
-    let needs_backup = config.backup.is_some() && !request.is_read_only();
-    // Note the last commit, to warn afterwards if the command has made a change that no backup contains. Only the
-    // embedded store has commit numbers and a journal.
-    let commit_before = if needs_backup { services.maintenance.last_commit().await.ok().flatten() } else { None };
+    let mut backups = None;
+    if !request.is_read_only() {
+        // A command may run on any machine that reaches Redis. If it has neither the directory nor a bucket, its files
+        // would be of no use, and the portal's instances copy its changes instead.
+        let is_at_hand =
+            |backup: &&BackupSettings| !config.store().is_shared() || backup.bucket.is_some() || backup.dir.exists();
+        let settings = config.backup.as_ref().filter(is_at_hand);
+        backups = BackupSchedule::start(settings, services.backup.clone(), Arc::default()).await?;
+    }
 
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
     let output = tokio::join!(Box::pin(execute(&services, request, &user, None, sender)), receive(replies, on_reply)).1;
 
-    if commit_before.is_some() && services.maintenance.last_commit().await.is_ok_and(|commit| commit != commit_before) {
-        eprintln!(
-            "postern: this change is in no backup or journal yet. To back it up, start the portal or run `{}`",
-            launch::command("backup BACKUP_DIR")
-        );
+    if let Some(backups) = backups
+        && let Err(error) = Box::pin(backups.finish_command()).await
+        && output.is_ok()
+    {
+        eprintln!("postern: the change is saved, but this command could not back it up: {error}");
     }
     output
 }

@@ -51,7 +51,7 @@ pub(super) async fn run_here(portal: &dyn Portal, config: &Config) -> Result<Opt
     }
 
     let services = portal.open_on_store(config, &store, &keys).await?;
-    let checker = services.into_checker(config, store, None);
+    let checker = services.into_checker(config, None);
 
     checker.scrub().await;
     Ok(Some(checker.run().await))

@@ -7,10 +7,10 @@ use anyhow::{Context as _, Result, ensure};
 use nix::unistd::{Uid, User};
 use postern_config::{ConfigSources, DEFAULT_FILE};
 use postern_identity::settings::VARIABLE_PREFIX;
+use postern_platform::files::check_writable;
 use postern_platform::process::can_read;
 
 use super::draft::{Draft, flag, names_file, path_text};
-use crate::check::check_writable;
 use crate::service::{self, SERVICE_DIR};
 
 // These values must match those in deploy/postern.service.

@@ -11,7 +11,7 @@ use serde_json::json;
 use tempfile::TempDir;
 use testkit::commands::{ADA, MASTER, Postern};
 
-use crate::cli::backup::restore;
+use crate::cli::backup::{checkpoint, restore};
 
 const YEAR_SECS: u64 = 365 * 86_400;
 
@@ -83,16 +83,6 @@ async fn doctor_names_a_removed_master_key_as_a_cause_of_unreadable_records() {
 
     let (_, output) = postern.run(&["doctor"], &[("POSTERN_MASTER_KEY", &new)], &[]);
     assert!(output.contains("a master key that was removed"), "{output}");
-}
-
-#[tokio::test]
-async fn offline_command_that_writes_says_that_no_backup_has_the_change() {
-    let (postern, dir) = with_directory(Postern::embedded().await).await;
-    let warns = |args: &[&str]| postern.run(args, &[], &[]).1.contains("in no backup or journal");
-
-    assert!(warns(&["accounts", "reset-factors", ADA, "--yes"]));
-    assert!(!warns(&["accounts", "list"]));
-    assert!(!warns(&["backup", dir.path().to_str().expect("a path")]));
 }
 
 #[test]
@@ -221,7 +211,7 @@ mod slow {
 
     #[tokio::test]
     async fn damaged_newest_backup_is_passed_over_only_if_the_journal_replaces_it() {
-        for (postern, expected) in [(Postern::embedded().await, 0), (Postern::redis(), 1)] {
+        for postern in [Postern::embedded().await, Postern::redis()] {
             let (mut postern, dir) = with_directory(postern).await;
             start_and_await_backup(&mut postern);
             let newest = back_up(&postern, dir.path());
@@ -231,7 +221,12 @@ mod slow {
             std::fs::write(&newest, bytes).expect("a file");
 
             let (status, output) = restore(&postern, dir.path(), &["--check"]);
-            assert!(status == expected && output.contains("cannot be restored"), "{output}");
+            assert!(status == 0 && output.contains("cannot be restored"), "{output}");
+
+            let files = dir.path().read_dir().expect("a directory").flatten().map(|file| file.path());
+            files.filter(|path| is_journal(path)).try_for_each(std::fs::remove_file).expect("a file");
+            let (status, output) = restore(&postern, dir.path(), &["--check"]);
+            assert!(status == 1 && output.contains("cannot be restored"), "{output}");
         }
     }
 
@@ -262,10 +257,11 @@ mod slow {
     async fn restore_of_an_earlier_backup_into_redis_is_followed_by_the_newest_backup() {
         let (mut postern, dir) = with_directory(Postern::redis()).await;
         let earlier = back_up(&postern, dir.path());
+        let at = checkpoint();
         postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
         back_up(&postern, dir.path());
         back_up(&postern, dir.path());
-        assert_eq!(restore(&postern, &earlier, &["--replace", "--discard-newer"]).0, 0);
+        assert_eq!(restore(&postern, &earlier, &["--replace", "--discard-newer", "--at", &at]).0, 0);
 
         start_and_await_backup(&mut postern);
         assert_eq!(postern.run(&["accept-loss"], &[], &[]).0, 0);

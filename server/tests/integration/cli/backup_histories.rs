@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use postern_admin::checks::Check;
 use postern_admin::checks::Severity::Good;
-use postern_backup::{Cause, History, version_key};
+use postern_backup::{History, version_key};
 use postern_backup_files::list_backups;
-use postern_core::port::Clock as _;
+use postern_core::port::{Cause, Clock as _};
 use postern_platform::SystemClock;
 use tempfile::TempDir;
 use testkit::commands::{ADA, Postern};
@@ -209,8 +209,12 @@ mod slow {
 
             original.process.start_again();
             assert_red(&original, Check::Backup);
+            let before = list_files(dir.path());
             let (status, output) = copy.run(&["accept-loss"], &[], &[]);
             assert!(status == 1 && output.contains("another portal is writing"), "{output}");
+            // That command has written files of its own.
+            let of_copy =
+                [of_copy, list_files(dir.path()).into_iter().filter(|it| !before.contains(it)).collect()].concat();
 
             succeed(&original, &["accept-loss"]);
             assert_green(&original);
@@ -298,7 +302,7 @@ mod slow {
     #[tokio::test]
     async fn advice_for_an_older_redis_loses_nothing_when_it_is_followed_two_days_later() {
         let (mut postern, dir) = with_older_store(Postern::redis(), 1).await;
-        let lost = list_backups(dir.path()).expect("a directory").pop().expect("a backup");
+        let earlier_files = list_files(dir.path());
         succeed(&postern, &["accounts", "invite", "joiner@example.org"]);
         succeed(&postern, &["accounts", "reset-factors", ADA, "--yes"]);
         succeed(&postern, &["backup", "manual.backup"]);
@@ -307,7 +311,8 @@ mod slow {
         start_and_await_backup(&mut postern);
         postern.process.stop();
         let (_, advice) = postern.run(&["doctor"], &[], &[]);
-        assert!(advice.contains(&format!(" restore {} --replace`", lost.display())), "{advice}");
+        let is_advised = |file: &PathBuf| advice.contains(&format!(" restore {} --replace`", file.display()));
+        let lost = earlier_files.into_iter().find(is_advised).unwrap_or_else(|| panic!("{advice}"));
 
         for (flags, expected) in [(&["--replace"][..], 1), (&["--replace", "--discard-newer"], 0)] {
             let (status, output) = restore(&postern, &lost, flags);
@@ -337,7 +342,7 @@ mod slow {
     #[tokio::test]
     async fn restore_discards_nothing_that_it_cannot_save_unless_told_to() {
         let (postern, dir) = with_first_backup(Postern::redis()).await;
-        succeed(&postern, &["accounts", "disable", ADA]);
+        assert_eq!(postern.run(&["accounts", "disable", ADA], &[("POSTERN_BACKUP_EVERY", "never")], &[]).0, 0);
         fs::write(dir.path().join("before-restore"), "not a directory").expect("a file");
 
         let (status, output) = restore(&postern, dir.path(), &["--replace", "--discard-newer"]);
@@ -365,7 +370,7 @@ mod slow {
     async fn newer_backup_that_is_not_authentic_does_not_stop_the_start() {
         let (mut postern, dir) = with_first_backup(Postern::embedded().await).await;
         let snapshot = Snapshot::take(&postern);
-        succeed(&postern, &["accounts", "disable", ADA]);
+        assert_eq!(postern.run(&["accounts", "disable", ADA], &[("POSTERN_BACKUP_EVERY", "never")], &[]).0, 0);
         let newer = back_up(&postern, dir.path());
         snapshot.roll_back(&mut postern);
         assert_red(&postern, Check::DataLoss);

@@ -41,7 +41,9 @@ pub(super) async fn redis_with_store_of(folder: &Path, store: StoreKind) -> Inst
 }
 
 fn backup_dir(portal: &Installation) -> PathBuf {
-    portal.process.data_dir().join("before-upgrade")
+    let backups = portal.process.data_dir().join("backups");
+    fs::create_dir_all(&backups).expect("a writable directory");
+    backups.join("before-upgrade")
 }
 
 pub(super) async fn assert_refused_unchanged(portal: &Installation, args: &[&str], reason: &str) {
@@ -69,7 +71,7 @@ async fn serve_makes_one_backup_in_the_old_version_even_if_it_is_interrupted() {
     let files = fs::read_dir(backup_dir(&portal)).expect("a directory");
     let headers = files.map(|file| Backup::open(&file.expect("an entry").path()).expect("a backup").header);
     assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [11]);
-    assert!(String::from_utf8_lossy(&portal.run(&["restore", "--check", "before-upgrade"])).contains("Accounts: 8."));
+    assert!(String::from_utf8_lossy(&portal.run(&["restore", "--check", "backups/before-upgrade"])).contains("Accounts: 8."));
     assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
 }
 
@@ -97,7 +99,7 @@ async fn backup_before_an_upgrade_is_readable_with_the_short_lived_records_of_ev
             continue;
         }
 
-        let report = portal.run(&["restore", "--check", "before-upgrade"]);
+        let report = portal.run(&["restore", "--check", "backups/before-upgrade"]);
         assert!(String::from_utf8_lossy(&report).contains("Accounts: 8."), "{}", folder.display());
     }
 }

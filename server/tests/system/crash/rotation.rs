@@ -83,7 +83,7 @@ impl Instances {
 
     /// Opens the MFA API directly. With the embedded store, the portal must be stopped.
     async fn mfa_api(&self) -> MfaApi {
-        app::open_for_command(&self.postern.config()).await.expect("a portal").mfa_api.clone()
+        app::open_for_command(&self.postern.config()).await.expect("a portal").0.mfa_api.clone()
     }
 }
 

@@ -10,6 +10,7 @@ mod forward_auth_domains;
 mod forward_auth_paths;
 mod forward_auth_smuggling;
 mod forward_auth_traffic;
+mod journal;
 mod nginx_proxy_manager;
 mod open2fa;
 mod redis_servers;
