@@ -71,6 +71,7 @@ def submit_passkey(ceremony):
 def set_up(link):
     browser.session.cookies.clear()
     browser.open(link)
+    submit("/forms/link", link=link)
     submit("/forms/setup/details", display_name="Ada Okafor", address=ADDRESS)
     submit_passkey(create_credential)
     open_console()

@@ -18,7 +18,21 @@ export class BasePage {
   }
 
   async open() {
-    await this.navigate(() => this.page.goto(this.path));
+    if (this.path.includes("ticket=")) await this.openLink(this.path);
+    else await this.navigate(() => this.page.goto(this.path));
+  }
+
+  /** Opens a link with a secret ticket. The page's script posts it, and a browser without JavaScript pastes it. */
+  async openLink(link: string) {
+    const { page } = this;
+    const hasScripts = await page.evaluate(() => matchMedia("(scripting: enabled)").matches);
+    await page.goto(link, { waitUntil: "commit" });
+    if (!hasScripts) {
+      await page.locator("input[name=link]").fill(link);
+      await page.locator("input[name=link]").press("Enter");
+    }
+    await page.waitForURL(({ href, search }) => search !== "" && !href.includes("ticket="));
+    await this.monitor.settled();
   }
 
   async reload() {

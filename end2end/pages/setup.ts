@@ -21,10 +21,6 @@ export class SetupPage extends BasePage {
     return this.page.locator('[aria-current="step"]');
   }
 
-  async openLink(link: string) {
-    await this.navigate(() => this.page.goto(link));
-  }
-
   async enterDetails(name: string, address: string) {
     await this.name.fill(name);
     await this.address.fill(address);

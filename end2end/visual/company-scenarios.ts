@@ -105,7 +105,7 @@ export const companyScenarios: Record<string, CompanyScenario> = {
     await account.signOut();
     await zoe.at(link).open();
     await checkpoint(page, "invitation-used");
-    await zoe.at("/invitation?ticket=old").open();
+    await zoe.at("/invitation#ticket=old").open();
     await checkpoint(page, "invitation-expired");
   },
 

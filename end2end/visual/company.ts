@@ -82,7 +82,8 @@ export class Employee extends Visitor {
 
   /** Accepts an invitation over HTTP. Loads no page. */
   async acceptInvitation(link: string) {
-    await this.forms.submit(await this.forms.get(link), "/forms/invitation");
+    const opened = await this.forms.submit(await this.forms.get(link), "/forms/link", { link });
+    await this.forms.submit(await this.forms.get(opened.headers().location ?? ""), "/forms/invitation");
   }
 
   /** Reads the secret of the QR code that the page shows. */
@@ -270,7 +271,7 @@ export class Company {
 
   private async invitationLink(address: string): Promise<string> {
     const { text } = await this.mail.read(address, /invited|eingeladen/);
-    return extract(text ?? "", /(\S+\/invitation\?\S+)/);
+    return extract(text ?? "", /(\S+\/invitation#\S+)/);
   }
 }
 

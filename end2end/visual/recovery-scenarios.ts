@@ -8,7 +8,9 @@ import type { Scenario } from "./scenarios.ts";
 
 export const review: Scenario = async (visitor, checkpoint) => {
   const { account, page } = visitor;
-  await visitor.at("/not-me?ticket=abc").open();
+  await visitor.at("/not-me").open();
+  await checkpoint("open-link");
+  await visitor.at("/not-me#ticket=abc").open();
   await checkpoint("not-me-gone");
   await visitor.signInByEmail();
   const app = await visitor.enrolTotp();
@@ -127,7 +129,7 @@ export const eviction: Scenario = async (visitor, checkpoint, portal) => {
   await visitor.at(await reportLink(visitor, /Hardware.token/i)).open();
   await expect(page.locator("input[name=start]:checked")).toHaveCount(0);
   await page.getByRole("radio", { name: /codes/i }).press("Space");
-  await submit(visitor, "/not-me");
+  await submit(visitor, "/forms/not-me/start");
   await submit(visitor, "/forms/not-me");
 
   await visitor.at(portal.accounts("recovery-link", ADA).url ?? "").open();
@@ -223,7 +225,7 @@ export const recoveryScenarios: Record<string, Scenario> = {
 
 async function disownNoEarlierMethod(visitor: Visitor) {
   await visitor.page.locator("input[name=start][value=none]").press("Space");
-  await submit(visitor, "/not-me");
+  await submit(visitor, "/forms/not-me/start");
 }
 
 /** Presses the button of a form with the keyboard. */
@@ -238,5 +240,5 @@ async function reportLink({ outbox, page }: Visitor, hasText: RegExp): Promise<s
     await outbox.open();
     expect(await email.count()).toBe(1);
   }).toPass();
-  return (await email.textContent())?.match(/\/not-me\?ticket=[\w-]+/)?.[0] ?? "";
+  return (await email.textContent())?.match(/\/not-me#ticket=[\w-]+/)?.[0] ?? "";
 }

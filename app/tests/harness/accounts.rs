@@ -79,14 +79,14 @@ pub async fn with_recovery_codes(app: &TestApp) -> (Visitor, Phone, Vec<String>)
 /// Extracts the token from an email's "This wasn't me" link.
 pub fn link_token_in(email: &Email) -> Option<String> {
     let text = email.text.expose();
-    text.lines().find_map(|line| line.strip_prefix("https://door.example.org/not-me?ticket=")).map(str::to_owned)
+    text.lines().find_map(|line| line.strip_prefix("https://door.example.org/not-me#ticket=")).map(str::to_owned)
 }
 
 /// Returns the token of the link in the latest invitation.
 pub async fn invitation_token(app: &TestApp) -> String {
     let token_in = |email: &Email| {
         let mut lines = email.text.expose().lines();
-        lines.find_map(|line| line.strip_prefix("https://door.example.org/invitation?ticket=")).map(str::to_owned)
+        lines.find_map(|line| line.strip_prefix("https://door.example.org/invitation#ticket=")).map(str::to_owned)
     };
     app.emails().await.iter().rev().find_map(token_in).expect("an invitation")
 }

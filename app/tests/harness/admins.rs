@@ -28,7 +28,7 @@ impl TestApp {
     /// Issues a recovery link and returns its token.
     pub async fn issue_recovery_token(&self, address: &str) -> String {
         let link = self.portal.admin.accounts().issue_recovery_link(&address).await.done();
-        link.url.expose().split_once("/recover?ticket=").expect("a ticket").1.to_owned()
+        link.url.expose().split_once("/recover#ticket=").expect("a ticket").1.to_owned()
     }
 }
 

@@ -26,7 +26,7 @@ resource "aws_acm_certificate_validation" "portal" {
 }
 
 resource "aws_lb" "portal" {
-  #checkov:skip=CKV_AWS_91:Emailed links contain secrets, which an access log would record
+  #checkov:skip=CKV_AWS_91:Postern logs requests itself, without the email addresses and ID tokens in their query strings
   #checkov:skip=CKV2_AWS_76:It also requires AWSManagedRulesAnonymousIpList, which blocks API callers at hosting providers
   #checkov:skip=CKV_AWS_150:It holds no data, and `terraform destroy` has to work
   name                       = "postern"

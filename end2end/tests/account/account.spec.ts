@@ -181,7 +181,7 @@ test(
     await expect(account.part("Email address")).toContainText(GRACE);
     for (const to of [ADA, GRACE]) {
       const email = await mail?.read(to, /: The email address of your account was changed$/);
-      expect(email?.text).toContain("/not-me?ticket=");
+      expect(email?.text).toContain("/not-me#ticket=");
       if (to !== GRACE) expect(email?.text).not.toContain(GRACE);
     }
     await other.account.reload();

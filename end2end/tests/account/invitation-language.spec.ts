@@ -14,12 +14,12 @@ test("a German invitation stays German", async ({ company }) => {
   const link = await inviteInGerman(company);
   const zoe = await company.newBrowser(ZOE, { javaScriptEnabled: false });
 
-  await zoe.page.goto(link);
+  await zoe.account.openLink(link);
   await zoe.account.navigate(() => zoe.button("Einladung annehmen").click());
   await expect(zoe.page.locator("html")).toHaveAttribute("lang", "de");
 
   await zoe.page.context().clearCookies();
-  await zoe.page.goto(link);
+  await zoe.account.openLink(link);
   await expect(zoe.account.heading).toHaveText("Diese Einladung wurde angenommen");
 
   await zoe.link("Anmelden").click();
@@ -30,10 +30,17 @@ test("a German invitation stays German", async ({ company }) => {
 
 test("the language menu overrides the invitation", { tag: "@slow" }, async ({ company }) => {
   const zoe = await company.newBrowser(ZOE);
-  await zoe.page.goto(await inviteInGerman(company));
+  await zoe.account.openLink(await inviteInGerman(company));
 
   await zoe.button("English").click();
   await zoe.account.navigate(() => zoe.button("Accept invitation").click());
 
   await expect(zoe.page.locator("html")).toHaveAttribute("lang", "en");
+});
+
+test("an invitation with its ticket in the query opens too", async ({ company }) => {
+  const zoe = await company.newBrowser(ZOE);
+  await zoe.account.openLink((await inviteInGerman(company)).replace("#", "?"));
+
+  await expect(zoe.button("Einladung annehmen")).toBeVisible();
 });

@@ -10,11 +10,17 @@ class Journey {
   private clicks = 0;
   private typedFields = 0;
 
-  constructor(private readonly page: Page) {}
+  constructor(
+    private readonly page: Page,
+    private readonly hasScripts = true,
+  ) {}
 
   async openLinkInEmail(url: string) {
     this.clicks++;
     await this.page.goto(url);
+    if (this.hasScripts) return;
+    await this.type(this.page.getByLabel("Link", { exact: true }), url);
+    await this.page.keyboard.press("Enter");
   }
 
   async click(target: Locator) {
@@ -49,9 +55,14 @@ function record<Figures extends Record<string, number>>(figures: Figures): Figur
 }
 
 /** Takes Zoë from her invitation to the wiki. `addMethod` starts on the card for the first method. */
-async function acceptInvitation(company: Company, zoe: Employee, addMethod: (journey: Journey) => Promise<void>) {
+async function acceptInvitation(
+  company: Company,
+  zoe: Employee,
+  addMethod: (journey: Journey) => Promise<void>,
+  hasScripts = true,
+) {
   company.addApplications("Chat", "Expenses", "Files", "Wiki");
-  const journey = new Journey(zoe.page);
+  const journey = new Journey(zoe.page, hasScripts);
   await journey.openLinkInEmail(await company.inviteInConsole(ZOE));
   await expect(zoe.page.getByRole("main")).toContainText(/@\S+ has invited you to join Alder & Finch/);
   await journey.click(zoe.button("Accept invitation"));
@@ -80,17 +91,23 @@ test(
 for (const javaScriptEnabled of [true, false]) {
   const title = "invitation leads to the first application in 6 clicks and 2 emails with an authenticator app";
   test(
-    javaScriptEnabled ? title : `${title}, without scripts`,
+    javaScriptEnabled ? title : `${title}, after pasting the link without scripts`,
     { tag: javaScriptEnabled ? [] : "@slow" },
     async ({ company }) => {
       const zoe = await company.newBrowser(ZOE, { ...LAPTOP, javaScriptEnabled });
-      const figures = await acceptInvitation(company, zoe, async (journey) => {
-        await journey.click(zoe.button("Use an authenticator app"));
-        await journey.type(zoe.addMethod.code, (await zoe.scanQrCode()).now());
-        await zoe.page.keyboard.press("Enter");
-      });
-      expect(figures.clicks).toBeLessThanOrEqual(6);
-      expect(figures).toMatchObject({ typedFields: 1, emails: 2 });
+      const figures = await acceptInvitation(
+        company,
+        zoe,
+        async (journey) => {
+          await journey.click(zoe.button("Use an authenticator app"));
+          await journey.type(zoe.addMethod.code, (await zoe.scanQrCode()).now());
+          await zoe.page.keyboard.press("Enter");
+        },
+        javaScriptEnabled,
+      );
+      const pasted = javaScriptEnabled ? 0 : 1;
+      expect(figures.clicks).toBeLessThanOrEqual(6 + pasted);
+      expect(figures).toMatchObject({ typedFields: 1 + pasted, emails: 2 });
     },
   );
 }

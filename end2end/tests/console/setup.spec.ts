@@ -18,7 +18,7 @@ test("a set-up link leads through three steps to the console's checklist, once",
   const { setup, page } = visitor;
   const key = await SecurityKey.plugIn(page, KINDS["this device"]);
   const link = portal.setupLink();
-  const ticket = new URL(link).searchParams.get("ticket") ?? "";
+  const ticket = extract(link, /#ticket=(.+)/);
   const referrers: string[] = [];
   page.on("request", (request) => referrers.push(request.headers().referer ?? ""));
 

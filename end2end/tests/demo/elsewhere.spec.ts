@@ -52,6 +52,7 @@ test("shared demo needs its link, and then works over plain http", async ({ brow
   expect((await page.goto("/"))?.status()).toBe(403);
   await expect(page.getByRole("heading")).toHaveText("Open this demo with its link");
   await page.goto(link.href);
+  await expect(page.getByRole("button", { name: "Sign in as an employee" })).toBeVisible();
   await expect(page).toHaveURL("/");
 
   await useSampleApplications(page);
@@ -70,6 +71,21 @@ test("shared demo needs its link, and then works over plain http", async ({ brow
   await expect(page.getByText("This page needs https.")).toBeVisible();
 
   expect([...origins]).toEqual([link.origin]);
+  await page.close();
+});
+
+test("without JavaScript, a shared demo asks for its link, and no URL has the token", async ({ browser, portal }) => {
+  const link = await portal.restartAsSharedDemo();
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  const urls: string[] = [];
+  page.on("request", (request) => urls.push(request.url().split("#")[0] ?? ""));
+
+  await page.goto(link.href);
+  await page.getByLabel("Link").fill(link.href);
+  await page.getByRole("button", { name: "Open link" }).click();
+
+  await expect(page.getByRole("button", { name: "Sign in as an employee" })).toBeVisible();
+  expect(urls.join()).not.toContain(link.href.split("=")[1]);
   await page.close();
 });
 

@@ -84,7 +84,7 @@ test("a joiner, a mover and a leaver follow the directory @slow", async ({
     await directory.open();
     await directory.runNow();
     const email = await mail?.read(GRACE, /invit/);
-    const invitation = grace.at(extract(email?.text ?? "", /(\S+\/invitation\?\S+)/));
+    const invitation = grace.at(extract(email?.text ?? "", /(\S+\/invitation#\S+)/));
     await invitation.open();
     await invitation.press("Accept invitation");
     await grace.enrolTotp();

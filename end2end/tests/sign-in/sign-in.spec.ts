@@ -28,7 +28,7 @@ test.describe("without scripts", () => {
     await expect(account.devices).toHaveCount(1);
     await account.show("Activity");
     await expect(account.events).toContainText(["Account created"]);
-    expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me?ticket=");
+    expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me#ticket=");
 
     await account.signOut();
     await signIn.expectMessage("You are signed out.");

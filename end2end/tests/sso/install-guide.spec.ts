@@ -5,6 +5,7 @@ import { readdirSync } from "node:fs";
 import { type Server, createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type APIRequestContext, type Browser, type Page, test as base, expect } from "@playwright/test";
+import { TotpApp } from "../../fixtures/authenticator.ts";
 import { extract } from "../../fixtures/form-client.ts";
 import { codeBlocks, commands } from "../../fixtures/guides.ts";
 import "../../fixtures/localhost.ts";
@@ -15,6 +16,8 @@ import { freePort } from "../../fixtures/process.ts";
 import { Caddy, Nginx, type ReverseProxy } from "../../fixtures/reverse-proxy.ts";
 import { KINDS, SecurityKey } from "../../fixtures/security-key.ts";
 import { toolPath } from "../../fixtures/tools.ts";
+import { AddMethod } from "../../pages/add-method.ts";
+import { BasePage } from "../../pages/base-page.ts";
 import { t } from "../../pages/i18n.ts";
 import { SetupPage } from "../../pages/setup.ts";
 import { SignIn } from "../../pages/sign-in.ts";
@@ -103,6 +106,17 @@ function install(machine: Machine, mail: MailServer, origin: string, tls: string
     defaultSender,
     ...tls,
   ]);
+}
+
+/** Installs Postern behind a proxy with the guide's configuration, and returns the set-up link. */
+async function installBehind(proxy: ReverseProxy, machine: Machine, mail: MailServer): Promise<string> {
+  // The default port may be in use.
+  const address = `127.0.0.1:${await freePort()}`;
+  machine.variables.POSTERN_ADDRESS = address;
+  const link = await install(machine, mail, `https://${PORTAL}:${proxy.ports.https}`, ["proxy"]);
+  const [portalBlock] = codeBlocks(BEHIND_PROXY, `Steps for ${proxy.name}`, proxy.language);
+  await proxy.paste(portalBlock.replaceAll("mfa.example.org", PORTAL).replace("127.0.0.1:3000", address));
+  return link;
 }
 
 /** Runs the commands of the installation guide, and returns the set-up link. */
@@ -240,13 +254,7 @@ for (const { title, Kind, program } of PROXIES) {
     { tag: "@slow" },
     async ({ browser, page, request, machine, mail, reverseProxy: proxy, wiki, notes }) => {
       const origin = `https://${PORTAL}:${proxy.ports.https}`;
-      // The default port may be in use.
-      const address = `127.0.0.1:${await freePort()}`;
-      machine.variables.POSTERN_ADDRESS = address;
-      const link = await install(machine, mail, origin, ["proxy"]);
-      const [portalBlock] = codeBlocks(BEHIND_PROXY, `Steps for ${proxy.name}`, proxy.language);
-      await proxy.paste(portalBlock.replaceAll("mfa.example.org", PORTAL).replace("127.0.0.1:3000", address));
-      await becomeAdministrator(page, link);
+      await becomeAdministrator(page, await installBehind(proxy, machine, mail));
       await addApplication(page, origin, wiki);
       await pasteConfiguration(page, proxy, wiki);
       await openFirstApplication(page, mail, proxy, wiki);
@@ -287,6 +295,61 @@ for (const { title, Kind, program } of PROXIES) {
   );
 }
 
+const withNginx = withMachine.extend<{ nginx: Nginx }>({
+  nginx: async ({ machine }, use) => {
+    const nginx = new Nginx("/usr/sbin/nginx", machine, { https: await freePort(), http: await freePort() });
+    await use(nginx);
+    await nginx.stop();
+  },
+});
+
+for (const javaScriptEnabled of [true, false]) {
+  withNginx(
+    `nginx's access log gets no ticket of any link, ${javaScriptEnabled ? "with" : "without"} JavaScript`,
+    { tag: "@slow" },
+    async ({ browser, machine, mail, nginx }) => {
+      const ben = `ben@${DOMAIN}`;
+      const links: string[] = [];
+      const openInNewBrowser = async (text: string, heading: string | RegExp) => {
+        const link = extract(text, /(https:\S+ticket=[\w-]+)/);
+        const page = await browser.newPage({ ignoreHTTPSErrors: true, javaScriptEnabled });
+        const view = new BasePage(page, new Monitor(new URL(link).origin), link);
+        await view.open();
+        await view.press("Deutsch");
+        await view.press("English");
+        await view.reload();
+        await view.expectHeading(heading);
+        links.push(link);
+        return view;
+      };
+
+      await openInNewBrowser(await installBehind(nginx, machine, mail), "Create the first administrator");
+
+      await machine.run(`sudo postern-admin accounts invite ${ben}`);
+      const { text: invitation = "" } = await mail.read(ben, /invited/);
+      // The first browser stands for a mail scanner, which must not use the link up.
+      await openInNewBrowser(invitation, /^Welcome/);
+      const invited = await openInNewBrowser(invitation, /^Welcome/);
+      await invited.press("Accept invitation");
+      const addMethod = new AddMethod(invited.page, invited.monitor);
+      await addMethod.chooseApp();
+      await addMethod.type(new TotpApp(await addMethod.key()).now());
+      await openInNewBrowser(invitation, "This invitation was accepted");
+
+      const report = await openInNewBrowser((await mail.read(ben, /Welcome/)).text ?? "", "Was this you?");
+      await report.press("This wasn’t me");
+      await report.expectHeading("Everyone has been signed out");
+
+      const printed = await machine.run(`sudo postern-admin accounts recovery-link ${ben}`);
+      await (await openInNewBrowser(printed, "Recover your account")).press("Send code");
+
+      await nginx.stop();
+      expect(nginx.accessLog).toContain("GET /invitation");
+      for (const link of links) expect(nginx.accessLog).not.toContain(link.split("ticket=")[1]);
+    },
+  );
+}
+
 withMachine(
   "a family without a domain gets from the package to a relative's user name in an application",
   { tag: "@slow" },
@@ -318,7 +381,7 @@ withMachine(
     const mia = await browser.newPage();
     await SecurityKey.plugIn(mia, KINDS["a synced passkey"]);
     const { text } = await mail.read("mimi09@gmx.de", /invited/);
-    await mia.goto(extract(text ?? "", /(\S+\/invitation\?\S+)/));
+    await mia.goto(extract(text ?? "", /(\S+\/invitation#\S+)/));
     await mia.getByRole("button", { name: "Accept invitation" }).click();
     await mia.getByRole("button", { name: "Add a passkey" }).click();
     await mia.getByRole("link", { name: "I’ve saved them" }).click();

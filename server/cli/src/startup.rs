@@ -224,7 +224,7 @@ mod tests {
             let sources =
                 ConfigSources { flags, demo_token: Some("abc".to_owned().into()), ..ConfigSources::default() };
             let config = Config::load(&sources).expect("valid settings");
-            let link = format!("{origin}/?token=abc");
+            let link = format!("{origin}/#ticket=abc");
 
             let plain = startup_summary(&config, config.address, false);
             assert!(plain.contains(&format!("Open:    {link}\n")), "{plain}");

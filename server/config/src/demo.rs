@@ -29,12 +29,9 @@ pub struct SharedDemo {
 }
 
 impl SharedDemo {
-    /// The query parameter that has the token.
-    pub const PARAMETER: &str = "token";
-
     /// Returns the URL that opens the demo at `origin`, including the secret token.
     pub fn link(&self, origin: &str) -> String {
-        format!("{origin}/?{}={}", Self::PARAMETER, self.token.expose())
+        format!("{origin}/#ticket={}", self.token.expose())
     }
 
     /// Works out from the settings whether other machines can reach the demo, and under which origin. Returns `None` if

@@ -5,27 +5,24 @@
 //! they have a valid MFA API key.
 
 use std::net::SocketAddr;
-use std::time::Duration;
 
-use axum::response::{IntoResponse as _, Redirect, Response};
+use axum::response::{IntoResponse as _, Response};
 use http::request::Parts;
 use http::{HeaderMap, Method, StatusCode};
-use postern_config::{Config, PublicOrigin, SharedDemo};
-use postern_core::model::{Network, Secret};
+use postern_config::{Config, PublicOrigin};
+use postern_core::model::Network;
 use postern_listener::FORWARD_AUTH_PATHS;
 use postern_mfa_api::MfaApi;
 use postern_web::api::Problem;
 use postern_web::api::problem_kind::Kind;
 use postern_web::session::{DemoToken, cookies};
-use postern_web::ui::{Site, demo_needs_link, demo_not_shared, path};
-use subtle::ConstantTimeEq as _;
+use postern_web::ui::{Site, demo_needs_link, demo_not_shared, link, path};
 
 use super::errors::ErrorFormat;
 use super::host::{is_loopback_address, matches_origin, requested_host, split_port};
 use crate::health;
 
 const COOKIE: &str = DemoToken::COOKIE;
-const COOKIE_MAX_AGE: Duration = Duration::from_hours(30 * 24);
 
 const FORWARDED_HOST: &str = "x-forwarded-host";
 const FORWARDED_PROTO: &str = "x-forwarded-proto";
@@ -46,7 +43,7 @@ pub struct DemoAccess {
     address: SocketAddr,
     terminates_tls: bool,
     /// The access token of a shared demo. `None` for a local demo.
-    token: Option<Secret<String>>,
+    token: Option<DemoToken>,
     mfa_api: MfaApi,
 }
 
@@ -56,14 +53,14 @@ impl DemoAccess {
             configured: config.public_origin.clone(),
             address: config.address,
             terminates_tls: config.tls.is_some(),
-            token: config.shared_demo.as_ref().map(|demo| demo.token.clone()),
+            token: config.shared_demo.as_ref().map(|demo| DemoToken(demo.token.clone())),
             mfa_api,
         }
     }
 
     /// Returns the token, if the demo is shared.
     pub fn token(&self) -> Option<DemoToken> {
-        self.token.clone().map(DemoToken)
+        self.token.clone()
     }
 
     /// Returns the origin that the demo should use for this request, based on the request's headers. Returns `None` if
@@ -106,7 +103,7 @@ impl DemoAccess {
         PublicOrigin::parse_any(&format!("{scheme}://{host}")).ok()
     }
 
-    /// Checks whether a request may reach the demo. Returns the rejection or redirect to send, or `None` if the request
+    /// Checks whether a request may reach the demo. Returns the rejection to send, or `None` if the request
     /// may proceed.
     pub async fn check(&self, request: &Parts, network: Network, site: &Site, format: ErrorFormat) -> Option<Response> {
         if health::PATHS.contains(&request.uri.path()) {
@@ -144,25 +141,14 @@ impl DemoAccess {
     }
 }
 
-fn check_token(token: &Secret<String>, request: &Parts, site: &Site, format: ErrorFormat) -> Option<Response> {
-    let is_token = |text: &str| bool::from(text.as_bytes().ct_eq(token.expose().as_bytes()));
-    let has_token = |pair: &&str| {
-        pair.split_once('=').is_some_and(|(name, value)| name == SharedDemo::PARAMETER && is_token(value))
+fn check_token(token: &DemoToken, request: &Parts, site: &Site, format: ErrorFormat) -> Option<Response> {
+    // A browser needs the script and the form in order to exchange the demo's link for the cookie.
+    let opens_link = match request.uri.path() {
+        path::OPEN_LINK => request.method == Method::POST,
+        other => site.assets.script(link::SCRIPT).is_some_and(|script| script.path == other),
     };
-    let (tokens, others): (Vec<_>, Vec<_>) = request.uri.query().unwrap_or_default().split('&').partition(has_token);
 
-    // Moves the token from the address bar into a cookie.
-    if !tokens.is_empty() && format == ErrorFormat::Page && request.method == Method::GET {
-        let page = Some(request.uri.path()).filter(|page| path::is_local(page)).unwrap_or("/");
-        let target = if others.is_empty() { page.to_owned() } else { format!("{page}?{}", others.join("&")) };
-        let cookie = cookies::build(COOKIE, token.expose().clone(), COOKIE_MAX_AGE, site.is_https());
-
-        let mut response = Redirect::to(&target).into_response();
-        cookies::set(response.headers_mut(), &cookie);
-        return Some(response);
-    }
-
-    if !tokens.is_empty() || cookies::values(&request.headers, COOKIE).any(is_token) {
+    if opens_link || cookies::values(&request.headers, COOKIE).any(|value| token.is(value)) {
         None
     } else if format == ErrorFormat::Page {
         Some(demo_needs_link(site).into_response())

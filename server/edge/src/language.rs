@@ -17,12 +17,13 @@ pub fn locale(request: &Parts, https: bool, time_zone: TimeZone) -> Locale {
 }
 
 /// Returns the URL that the user comes back to after switching the language on this page. The query string is kept only
-/// if its first parameter is in `QUERY_PARAMETERS`, or if the page is in the admin console, where queries hold
-/// searches, selections and drafts.
+/// if its first parameter is in `QUERY_PARAMETERS`, if the page is in the admin console, where queries hold searches,
+/// selections and drafts, or if it is the page of forward auth, whose query names the application.
 fn return_path(uri: &Uri) -> Option<String> {
     let name = uri.query().and_then(|query| query.split_once('=')).map(|(name, _)| name);
+    let keeps_any = uri.path().starts_with(Page::ADMIN.path()) || uri.path() == Page::FORWARD_AUTH.path();
     let with_query = name
-        .filter(|name| uri.path().starts_with(Page::ADMIN.path()) || QUERY_PARAMETERS.contains(name))
+        .filter(|name| keeps_any || QUERY_PARAMETERS.contains(name))
         .and_then(|_| uri.path_and_query())
         .map(PathAndQuery::as_str);
     with_query.into_iter().chain([uri.path()]).find(|path| is_local(path)).map(str::to_owned)

@@ -80,6 +80,16 @@ pub async fn emailed_link(app: &TestApp, address: &str, subject: &str) -> String
     text.lines().rev().find_map(|line| line.strip_prefix(&app.origin)).expect("a link").to_owned()
 }
 
+/// Opens a "This wasn't me" link, and answers that the earlier methods are the owner's. Returns the confirmation.
+pub async fn open_report(browser: &mut Browser, link: &str) -> TestResponse {
+    const START: &str = "/forms/not-me/start";
+
+    let page = browser.open(link).await;
+    let [(name, ticket)] = page.form(START).try_into().expect("only the ticket is filled in");
+    let response = browser.post_form(START, &[(&name, &ticket), ("start", "none")]).await;
+    browser.follow(response).await
+}
+
 /// Submits the sign-in form. Returns the next page and the emailed code.
 pub async fn request_sign_in_code(app: &TestApp, browser: &mut Browser, address: &str) -> (TestResponse, String) {
     let before = codes_sent_to(app, address).len();

@@ -163,9 +163,15 @@ impl Browser {
         self.request(Method::GET, path).send().await.expect("a response")
     }
 
-    /// Loads a page and follows redirects.
+    /// Loads a page and follows redirects. If `path` has a ticket, also does what the page's `link.js` does.
     pub async fn open(&mut self, path: &str) -> TestResponse {
         let response = self.get(path).await;
+        let page = self.follow(response).await;
+        if !path.contains("ticket=") || page.attribute("script[src^='/assets/link.']", "src").is_none() {
+            return page;
+        }
+
+        let response = self.post_form("/forms/link", &[("page", &page.path), ("link", path)]).await;
         self.follow(response).await
     }
 

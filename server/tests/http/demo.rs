@@ -24,7 +24,7 @@ fn browser(app: &TestApp, origin: &str) -> Browser {
 
 async fn invited_browser(app: &TestApp, origin: &str) -> Browser {
     let mut browser = browser(app, origin);
-    assert_eq!(browser.open(&format!("/?token={TOKEN}")).await.status, 200, "{origin}");
+    assert_eq!(browser.open(&format!("/#ticket={TOKEN}")).await.status, 200, "{origin}");
     browser
 }
 
@@ -75,17 +75,19 @@ async fn local_demo_refuses_forwarded_requests_and_names_the_command() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn shared_demo_serves_only_health_checks_without_its_token() {
+async fn shared_demo_serves_only_health_checks_and_the_script_of_its_link_without_its_token() {
     let app = shared_demo().await;
     let routes = testkit::portal::route_table(true).await;
-    let others = ["/?token=", "/?token=0011", "/assets/x.css", "/api/v1/forward-auth", "/oidc/jwks", "/unknown"];
+    let in_query = format!("/?ticket={TOKEN}&token={TOKEN}");
+    let others = [in_query.as_str(), "/assets/x.css", "/api/v1/forward-auth", "/oidc/jwks", "/unknown"];
 
     for origin in [TUNNEL, LAN, "http://localhost:3000"] {
         let mut stranger = browser(&app, origin);
         stranger.cookies.insert("postern-demo-token".to_owned(), "0".repeat(TOKEN.len()));
         for path in routes.keys().map(String::as_str).chain(others) {
             let response = stranger.get(path).await;
-            let expected = if ["/healthz", "/readyz"].contains(&path) { 200 } else { 403 };
+            let is_open = ["/healthz", "/readyz"].contains(&path) || path.starts_with("/assets/link.");
+            let expected = if is_open { 200 } else { 403 };
             assert_eq!((response.status, response.cookies().len()), (expected, 0), "{origin}{path}");
         }
         stranger.post_form("/forms/sample-company/console", &[]).await.page(403, "Open this demo with its link");
@@ -96,9 +98,13 @@ async fn shared_demo_serves_only_health_checks_without_its_token() {
 async fn token_moves_into_a_cookie_and_ends_with_the_process() {
     let mut app = shared_demo().await;
     let mut visitor = browser(&app, LAN);
-    assert_eq!(visitor.get(&format!("/api/v1/session?token={TOKEN}")).await.status, 200);
-    assert_eq!(visitor.get(&format!("/totp?id=1&token={TOKEN}")).await.header("location"), Some("/totp?id=1"));
-    assert_eq!(visitor.get(&format!("//evil.example?token={TOKEN}")).await.header("location"), Some("/"));
+    for wrong in ["", "0011"] {
+        visitor.open(&format!("/#ticket={wrong}")).await.page(403, "Open this demo with its link");
+    }
+
+    let page = visitor.get("/").await;
+    let pasted = visitor.post(&page, "/forms/link", &[("link", &format!("{LAN}/#ticket={TOKEN}"))]).await;
+    assert_eq!(pasted.location().as_deref(), Some("/"));
     assert_eq!(visitor.get("/").await.status, 200);
 
     app.restart_as_shared_demo(TUNNEL, "another").await;

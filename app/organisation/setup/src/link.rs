@@ -59,11 +59,11 @@ impl Setup {
             return Ok(None);
         }
 
-        let url = format!("{}{}?ticket={}", self.identity.backend.settings.origin, paths::SETUP, ticket.expose());
+        let url = format!("{}{}#ticket={}", self.identity.backend.settings.origin, paths::SETUP, ticket.expose());
         Ok(Some(IssuedSetupLink { url: Secret::new(url), expires_at: expires_at.rfc3339() }))
     }
 
-    /// Returns when a link expires, without using it up. `ticket` is the secret in its query.
+    /// Returns when a link expires, without using it up. `ticket` is the secret after its `#`.
     ///
     /// # Errors
     ///

@@ -80,6 +80,7 @@ pub fn pages(services: AccountPages, factors: &FactorCatalog) -> Router {
         .merge(pages::change_address::routes())
         .merge(pages::delete::routes())
         .merge(pages::language::routes())
+        .merge(pages::link::routes())
         .merge(pages::report::routes())
         .merge(pages::invitation::routes())
         .merge(pages::save_session::routes(&services, factors))

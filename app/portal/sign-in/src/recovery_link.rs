@@ -2,6 +2,7 @@
 
 use postern_core::engine::UseCaseError;
 use postern_core::model::EmailAddress;
+use postern_web::ui::link::{self, PasteWithoutScript};
 use postern_web::ui::prelude::*;
 
 use super::page::{SignInWording, code_requested};
@@ -19,7 +20,7 @@ pub fn routes() -> Router<SignIn> {
 async fn load_page(visitor: Visitor, State(sign_in): State<SignIn>) -> UiResult {
     let flash = visitor.flash(paths::RECOVER).await?;
 
-    let content = match query("ticket") {
+    let content = match link::ticket() {
         Some(ticket) => match sign_in.read_recovery_link(&ticket).await {
             Ok(address) => view! { <ValidLink address=address.masked() ticket /> }.into_any(),
             Err(UseCaseError::Refused(_)) => view! { <InvalidLink /> }.into_any(),
@@ -28,7 +29,7 @@ async fn load_page(visitor: Visitor, State(sign_in): State<SignIn>) -> UiResult 
         None if flash.refusal() == Some(&Refusal::LinkExpired) => view! { <InvalidLink /> }.into_any(),
         None => address_step(&flash, visitor.site.now()),
     };
-    Ok(Reply::page(t!("recovery-title"), &[], view! { <CardPage>{content}</CardPage> }))
+    Ok(Reply::page(t!("recovery-title"), &[link::SCRIPT], view! { <CardPage>{content}</CardPage> }))
 }
 
 /// Starts account recovery from a recovery link. Opens a new session, emails a sign-in code and redirects
@@ -84,6 +85,7 @@ pub fn address_step(flash: &FlashMessage, now: Timestamp) -> AnyView {
                 <Submit label=request_label(t!("sign-in-send")) />
             </TextField>
         </PostForm>
+        <PasteWithoutScript page=paths::RECOVER />
         <div class="links">
             <ButtonLink label=t!("sign-in-help-back") href=Page::SIGN_IN.path() kind=Kind::Quiet />
         </div>
@@ -109,5 +111,6 @@ fn InvalidLink() -> impl IntoView {
     view! {
         <Heading title=t!("recovery-link-invalid-heading") lede=t!("recovery-link-invalid", contact = contact()) />
         <ButtonLink label=t!("access-code-use") href=paths::RECOVER.path() kind=Kind::Outlined />
+        <PasteWithoutScript page=paths::RECOVER />
     }
 }

@@ -134,6 +134,11 @@ impl Backend {
         Ok(self.store.slots(name, self.now()).await?)
     }
 
+    /// Returns how many bytes the store can spare for the audit log; see [`Store::room_for_audit_log`].
+    pub(crate) async fn room_for_audit_log(&self) -> Result<u64, StoreError> {
+        self.store.room_for_audit_log().await
+    }
+
     /// Checks that the store can serve requests; see [`Store::ping`].
     pub async fn ping(&self) -> Result<(), StoreError> {
         self.store.ping().await
@@ -351,8 +356,8 @@ impl Backend {
         }
     }
 
-    /// Builds a link to the portal's page at `path`. The value `ticket` is encrypted and put into the link's query
-    /// string. It can only be decrypted with the same `purpose`, so one kind of link cannot be used as another.
+    /// Builds a link to the portal's page at `path`. The value `ticket` is encrypted and put after the `#`, where no
+    /// proxy sees it. It can only be decrypted with the same `purpose`, so one kind of link cannot be used as another.
     ///
     /// # Errors
     /// Fails if the ticket exceeds the size limit of `purpose`.
@@ -363,7 +368,7 @@ impl Backend {
         ticket: &T,
     ) -> Result<String, InternalError> {
         let ticket = self.records.seal_text(purpose, ticket)?;
-        Ok(format!("{}{path}?ticket={ticket}", self.origin()))
+        Ok(format!("{}{path}#ticket={ticket}", self.origin()))
     }
 
     /// Decrypts the ticket of a URL from [`Self::seal_link`].

@@ -278,7 +278,7 @@ async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() 
     assert_eq!(invited.until, (app.now() + Duration::from_hours(7 * 24)).rfc3339());
     let email = app.take_email().await;
     assert_eq!(email.to, address(ADA));
-    assert!(email.text.expose().contains("https://door.example.org/invitation?ticket="));
+    assert!(email.text.expose().contains("https://door.example.org/invitation#ticket="));
     assert_eq!(app.diagnose(ADA).await, [Reason::Invited { until: invited.until }]);
     app.account(ADA).await;
     assert_eq!(

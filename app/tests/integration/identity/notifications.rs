@@ -91,7 +91,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let email = assert_notifies(
         &ada,
         Box::pin(ada.submit_totp(&correct_code)),
-        &["Welcome to", "Authenticator app", "/not-me?ticket="],
+        &["Welcome to", "Authenticator app", "/not-me#ticket="],
     )
     .await;
     assert!(!email.text.expose().contains(&correct_code));

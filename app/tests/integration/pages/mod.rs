@@ -227,7 +227,7 @@ fn otp_secret_appears_only_in_otpauth_uri_and_manual_entry_box() {
 
 /// Returns whether a form only loads a page, as a search or a selection does.
 fn is_query(form: &str) -> bool {
-    let is_filter = |action: &&str| action.starts_with("/admin") || *action == "/not-me";
+    let is_filter = |action: &&str| action.starts_with("/admin");
     form.contains(" id=\"drawing\"") || attributes(form, " action=\"").first().is_some_and(is_filter)
 }
 
@@ -268,7 +268,7 @@ fn form_that_posts_a_file_is_multipart() {
 /// Forms that are safe to submit twice, and so carry no submission token. For example, the export form downloads a
 /// file, so its page stays open and would reuse the token. The forms for signing out and for setting up drills must
 /// work from a stale page.
-const REPEATABLE_FORMS: [&str; 29] = [
+const REPEATABLE_FORMS: [&str; 31] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/export",
@@ -285,6 +285,8 @@ const REPEATABLE_FORMS: [&str; 29] = [
     "/forms/email-code/another",
     "/forms/hotp/begin",
     "/forms/hotp/start-over",
+    "/forms/link",
+    "/forms/not-me/start",
     "/forms/oidc/continue",
     "/forms/oidc/switch-account",
     "/forms/phone/forget",
@@ -473,9 +475,16 @@ fn pages_match_snapshots() {
 #[test]
 fn form_path_constants_match_registered_server_functions() {
     use postern_web::ui::path::*;
-    for path in
-        [BEGIN_SESSION, END_SESSION, SIGN_OUT, SWITCH_ACCOUNT, CHOOSE_LANGUAGE, NEW_RECOVERY_CODES, OPEN_DEMO_CONSOLE]
-    {
+    for path in [
+        BEGIN_SESSION,
+        END_SESSION,
+        SIGN_OUT,
+        SWITCH_ACCOUNT,
+        CHOOSE_LANGUAGE,
+        OPEN_LINK,
+        NEW_RECOVERY_CODES,
+        OPEN_DEMO_CONSOLE,
+    ] {
         assert!(leptos::server_fn::axum::server_fn_paths().any(|(declared, _)| declared == path), "{path}");
     }
 }

@@ -64,7 +64,7 @@ impl Model {
     async fn issue_recovery_link(&mut self) -> RecoveryLink {
         let issued = self.app.portal.admin.accounts().issue_recovery_link(&self.address).await.done();
         let link = RecoveryLink {
-            ticket: issued.url.expose().split_once("?ticket=").expect("a ticket").1.to_owned(),
+            ticket: issued.url.expose().split_once("#ticket=").expect("a ticket").1.to_owned(),
             code: issued.code.expose().clone(),
             expires_at: Some(self.app.now() + HOUR * 24),
         };

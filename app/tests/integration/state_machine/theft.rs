@@ -144,7 +144,7 @@ impl Model {
     async fn recover_with_colleague(&mut self, index: Index) {
         self.app.advance(HOUR);
         let link = self.as_colleague().await.accounts().issue_recovery_link(&self.address).await.done();
-        let (_, ticket) = link.url.expose().split_once("?ticket=").expect("a ticket");
+        let (_, ticket) = link.url.expose().split_once("#ticket=").expect("a ticket");
 
         let browser = self.app.visitor().await;
         let signed_in = browser.redeem_and_disown(ticket, |id| !self.is_owners(id)).await.done();

@@ -1,7 +1,7 @@
 //! Emailed links and public pages work with a missing, valid, expired or revoked session cookie.
 
 use postern_core::model::Network;
-use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, signed_in, wait_for_code};
+use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, open_report, signed_in, wait_for_code};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
@@ -90,12 +90,64 @@ async fn previous_email_address_can_be_restored_in_any_session_state() {
         owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &wait_for_code(&app, GRACE, 0).await)]).await;
         let mut browser = with_cookie(&app, &owner, GRACE, cookie).await;
 
-        let page = browser.open(&format!("{}&start=none", emailed_link(&app, ADA, "was changed").await)).await;
+        let page = open_report(&mut browser, &emailed_link(&app, ADA, "was changed").await).await;
         assert!(!page.text().contains("Restore address"), "the report comes first");
 
         let page = browser.submit(&page, "/forms/not-me", &[]).await;
         let page = browser.submit(&page, "/forms/not-me/restore", &[]).await;
         let account = testkit::account::pass_totp_step(&mut browser, &page, &owner.next_code(&app)).await;
         assert!(account.path == "/account" && account.text().contains(ADA), "{cookie:?}: {}", account.text());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn pasted_link_survives_a_change_of_language_and_its_ticket_enters_no_url() {
+    let app = TestApp::open(Backend::Embedded).await;
+    signed_in(&app, ADA).await;
+    let link = emailed_link(&app, ADA, "account was created").await;
+    let (path, ticket) = link.split_once("#ticket=").expect("a ticket after the #");
+
+    for link in [link.clone(), link.replace('#', "?")] {
+        let mut browser = app.browser();
+        let page = browser.get(&link).await;
+        page.page(200, "Open your link");
+        assert!(!page.body.contains(ticket));
+
+        let opened = browser.post(&page, "/forms/link", &[("link", &format!("{}{link}", app.origin))]).await;
+        let url = opened.location().expect("a redirect");
+        assert!(url.starts_with(path) && !url.contains(ticket), "{url}");
+
+        let page = browser.follow(opened).await;
+        let switched = browser.post_form("/forms/language", &[("language", "de"), ("page", &url)]).await;
+        assert_eq!(page.form("/forms/language"), [("page".to_owned(), url)]);
+        browser.follow(switched).await.page(200, "Waren Sie das?");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn tab_never_shows_another_link_or_the_result_of_another_report() {
+    let app = TestApp::open(Backend::Embedded).await;
+    signed_in(&app, ADA).await;
+    signed_in(&app, GRACE).await;
+    let adas = emailed_link(&app, ADA, "account was created").await;
+    let graces = emailed_link(&app, GRACE, "account was created").await;
+    let mut browser = app.browser();
+    let first_tab = browser.post_form("/forms/link", &[("page", "/not-me"), ("link", &adas)]).await;
+
+    let second_tab = browser.open(&graces).await;
+    browser.follow(first_tab).await.page(200, "Open your link");
+
+    browser.submit(&second_tab, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+    browser.get(&adas).await.page(200, "Open your link");
+    browser.open(&adas).await.page(200, "Was this you?");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn link_form_leads_only_to_pages_of_the_portal() {
+    let app = TestApp::open(Backend::Embedded).await;
+
+    for page in ["//evil.example", "https://evil.example/", "/not-me?ticket=a", ""] {
+        let response = app.browser().post_form("/forms/link", &[("page", page), ("link", "a")]).await;
+        assert!(response.location().is_some_and(|url| url.starts_with("/?id=")), "{response:?}");
     }
 }

@@ -67,7 +67,7 @@ on_each_store! {
         assert_page(browser, "/account/delete", "Delete your account?").await;
         assert_page(browser, "/account/app-password", "Create an app password").await;
         assert_page(browser, "/step-up", "Confirm it’s you").await;
-        assert_page(browser, "/not-me", "This link no longer works").await;
+        assert_page(browser, "/not-me", "Open your link").await;
         for path in ["/", "/email-code", "/totp", "/hotp", "/passkeys"] {
             assert_page(browser, path, "").await;
         }
@@ -115,15 +115,16 @@ on_each_store! {
         let mut reader = app.browser();
         reader.get("/").await;
 
-        let page = assert_page(&mut reader, &path, "Was this you?").await;
+        let page = reader.open(&path).await;
+        page.page(200, "Was this you?");
         assert!(page.text().contains("You will have no usable second factor. To sign in again, you will need a recovery link from your administrator."), "{}", page.text());
         owner.browser.get("/account").await.page(200, "Your applications");
 
         let result_page = reader.submit(&page, "/forms/not-me", &[]).await;
         assert!(result_page.text().contains("One session was ended, and any unfinished sign-ins"), "{}", result_page.text());
         owner.browser.get("/account").await.page(401, "You are signed out");
-        assert_page(&mut reader, &format!("{}x", &path[..path.len() - 4]), "This link no longer works").await;
-        assert_page(&mut reader, &path, "This link has already been used").await;
+        reader.open(&format!("{}x", &path[..path.len() - 4])).await.page(200, "This link no longer works");
+        reader.open(&path).await.page(200, "This link has already been used");
         pass_email_step(&app, &mut reader, ADA).await.page(200, "Enter your access code");
     }
 

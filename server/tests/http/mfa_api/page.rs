@@ -324,7 +324,7 @@ on_each_store! {
         let (key, secret) = create_key(&mut owner.browser).await;
         let link = emailed_link(&app, ADA, "An MFA API key was created").await;
         let mut reporter = app.browser();
-        let page = reporter.open(&format!("{link}&start=none")).await;
+        let page = testkit::account::open_report(&mut reporter, &link).await;
         reporter.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
         call(&app, &key, &secret).await.problem(401, "no-client");
 

@@ -364,7 +364,8 @@ mod slow {
         assert!(app.browser().open("/outbox").await.texts("article").is_empty());
 
         let outbox = browser.open("/outbox").await;
-        let invitation = click(&mut browser, &outbox, "article a[href*='/invitation']").await;
+        let invitation = outbox.attribute("article a[href*='/invitation']", "href").expect("a link");
+        let invitation = browser.open(invitation.trim_start_matches(&app.origin)).await;
         browser.submit(&invitation, "/forms/invitation", &[]).await.page(200, "Add a passkey");
 
         enrol(&mut browser, "/totp").await;

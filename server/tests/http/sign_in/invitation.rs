@@ -40,7 +40,7 @@ async fn invitation_link_is_consumed_by_accepting_it_and_not_by_opening_it() {
     other.submit(&other_page, ACCEPT, &[]).await.page(200, "This invitation was accepted");
     other.open(&link).await.page(200, "This invitation was accepted");
     assert_eq!(level(&mut other).await, 0);
-    assert_eq!(ada.get(&link).await.location().as_deref(), Some(Page::ACCOUNT.path()));
+    assert_eq!(ada.open(&link).await.path, Page::ACCOUNT.path());
 }
 
 /// The user must pass a step-up, but need not scan a new QR code.
@@ -102,7 +102,7 @@ async fn revoked_invitation_link_shows_an_error_and_keeps_the_current_session() 
     app.services().admin.invitations().revoke(&ADA.parse().expect("an address")).await.expect("an invitation");
 
     browser.submit(&page, ACCEPT, &[]).await.page(200, "This link no longer works");
-    for path in [&*link, "/invitation", "/invitation?ticket=%00"] {
+    for path in [&*link, "/invitation", "/invitation#ticket=%00"] {
         browser.open(path).await.page(200, "This link no longer works");
     }
     assert_eq!(level(&mut browser).await, 1);

@@ -102,14 +102,15 @@ on_each_store! {
         signed_in(&app, ADA).await;
         let emails = app.mail.wait_for(2).await;
         let mut words = emails.iter().flat_map(|email| email.text.split_whitespace());
-        let path = words.find_map(|word| word.split_once("/not-me?")).map(|(_, query)| format!("/not-me?{query}"));
+        let path = words.find_map(|word| word.split_once("/not-me#")).map(|(_, ticket)| format!("/not-me#{ticket}"));
         let mut stranger = visitor(&app).await;
 
         let page = stranger.open(&path.expect("a link")).await;
-        let done = stranger.submit(&page, "/forms/not-me", &[]).await;
+        let result = stranger.post(&page, "/forms/not-me", &[]).await.location().expect("a redirect");
 
-        done.page(200, "Everyone has been signed out");
-        stranger.open("/not-me").await.page(200, "Everyone has been signed out");
+        for _ in 0..2 {
+            stranger.get(&result).await.page(200, "Everyone has been signed out");
+        }
     }
 
     async fn get_on_form_action_redirects_to_its_page(backend: Backend) {

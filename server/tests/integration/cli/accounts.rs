@@ -124,7 +124,7 @@ fn exercise_commands(postern: &Postern) {
     let id = postern.json(&["show", ADA])["factors"][0]["id"].as_str().expect("an id").to_owned();
     postern.accounts(&["remove-factor", ADA, &id]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", ADA])["reasons"][0]["reason"], "recovery-link-needed");
-    assert!(postern.accounts(&["recovery-link", ADA]).expect("a link").contains("/recover?ticket="));
+    assert!(postern.accounts(&["recovery-link", ADA]).expect("a link").contains("/recover#ticket="));
     let issued = postern.json(&["recovery-link", ADA]);
     assert_eq!(issued["code"].as_str().expect("an access code").split(' ').count(), 5);
     assert!(

@@ -37,7 +37,7 @@ async fn stopped_portal_gets_a_link_until_it_has_an_administrator() {
     let mut postern = Postern::embedded().await.with_account().await;
     let (code, output) = postern.run(&["setup-link"], &[], &[]);
     assert_eq!(code, 0, "{output}");
-    assert!(output.starts_with(&format!("{}/setup?ticket=", postern.process.origin())), "{output}");
+    assert!(output.starts_with(&format!("{}/setup#ticket=", postern.process.origin())), "{output}");
     assert!(output.contains("start it before you open the link"), "{output}");
 
     postern.accounts(&["role", "grant", ADA, "administrator"]).expect("the command succeeds");

@@ -74,7 +74,7 @@ pub fn samples(samples: &mut Samples, catalog: &FactorCatalog) {
     add("-recovery", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|it| recovery::view(it).view);
     add("-recovery-link", paths::PERSON_RECOVERY, Role::HelpDesk, bruno, &|context| {
         let link = IssuedRecoveryLink {
-            url: Secret::new("http://localhost:3000/recover?ticket=AAAA".to_owned()),
+            url: Secret::new("http://localhost:3000/recover#ticket=AAAA".to_owned()),
             code: Secret::new("6337 4607 4317 6821 1455".to_owned()),
             expires_at: String::new(),
         };

@@ -2,6 +2,7 @@
 
 use postern_core::model::RequestField;
 use postern_sign_in::factors::passkey::NoScriptNote;
+use postern_web::ui::link::SCRIPT;
 use postern_web::ui::prelude::*;
 
 use super::SetupPages;
@@ -21,9 +22,6 @@ pub(super) fn routes() -> Router<SetupPages> {
 }
 
 async fn load_page(visitor: Visitor, State(SetupPages { setup, process }): State<SetupPages>) -> UiResult {
-    if let Some(ticket) = query("ticket") {
-        return link::open(&visitor, &setup, &ticket).await;
-    }
     let Some(expires_at) = link::expiry(&setup, link::ticket().expose()).await? else {
         return link::without_link(&visitor).await;
     };
@@ -31,7 +29,7 @@ async fn load_page(visitor: Visitor, State(SetupPages { setup, process }): State
     let saved = Draft::load(&setup, &visitor.context).await?.map(|draft| draft.details);
     let flash = visitor.flash(PAGE).await?;
     let page = view! { <DetailsPage server saved flash portal=site().name() now=site().now() expires_at /> };
-    Ok(Reply::page(t!("setup-title"), &["countdown.js"], page))
+    Ok(Reply::page(t!("setup-title"), &["countdown.js", SCRIPT], page))
 }
 
 #[server(prefix = "/forms", endpoint = "setup/details", protocol = HtmlForm<SetupPages>)]

@@ -11,6 +11,7 @@ use postern_core::factor::passkey::{CreationChallengeResponse, RegistrationRespo
 use postern_core::model::PasskeyError;
 use postern_sign_in::factors::passkey::{CeremonyForm, NoScriptNote, ScriptNotes};
 use postern_web::session::{ActiveSession, NoSession, StartSession};
+use postern_web::ui::link::last_ticket;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{error_reply, path};
 
@@ -72,7 +73,7 @@ async fn begin_passkey(setup: &Setup, site: &Site, request: &Parts) -> Result<Cr
     })?;
     let draft = Draft::load(setup, &session.context).await?;
     let draft = draft.filter(|draft| options_url(draft) == path::target(&request.uri)).ok_or(Refusal::NotConfirmed)?;
-    setup.begin_passkey(link::ticket_of(request, site).expose(), draft.details).await
+    setup.begin_passkey(last_ticket(request, site).expose(), draft.details).await
 }
 
 #[server(prefix = "/forms", endpoint = "setup/passkey", protocol = HtmlForm<SetupPages>)]

@@ -53,7 +53,7 @@ impl IssuedRecoveryLink {
     /// Returns the URL of the page where the account's owner enters the temporary access code.
     pub fn code_url(&self) -> &str {
         let url = self.url.expose().as_str();
-        url.split_once('?').map_or(url, |(page, _)| page)
+        url.split_once('#').map_or(url, |(page, _)| page)
     }
 }
 

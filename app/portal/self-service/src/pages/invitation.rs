@@ -4,6 +4,7 @@
 use postern_core::engine::UseCaseError;
 use postern_identity::i18n::time;
 use postern_sign_in::InvitationOffer;
+use postern_web::ui::link::{self, PasteWithoutScript};
 use postern_web::ui::prelude::*;
 
 use crate::AccountPages;
@@ -20,9 +21,9 @@ pub fn routes() -> Router<AccountPages> {
 }
 
 async fn load_page(visitor: Visitor, State(AccountPages { sign_in, accounts, .. }): State<AccountPages>) -> UiResult {
-    let Some(ticket) = query("ticket") else {
+    let Some(ticket) = link::ticket() else {
         let flash = visitor.flash(PAGE).await?;
-        return Ok(void_link(flash.refusal().unwrap_or(&Refusal::LinkExpired)));
+        return Ok(flash.refusal().map_or_else(|| link::ask(PAGE), void_link));
     };
     // People often reopen their invitation email just to find the portal. If they are signed in to that account, take
     // them to it.
@@ -52,7 +53,7 @@ fn void_link(refusal: &Refusal) -> Reply {
     } else {
         view! { <ExpiredLinkPage support=site().support.clone() /> }.into_any()
     };
-    Reply::page(t!("invitation-title"), &[], page)
+    Reply::page(t!("invitation-title"), &[link::SCRIPT], page)
 }
 
 #[server(prefix = "/forms", endpoint = "invitation", protocol = HtmlForm<AccountPages>)]
@@ -132,6 +133,7 @@ pub(super) fn UsedLinkPage(support: Option<String>) -> impl IntoView {
             <Heading title=t!("invitation-used") lede=t!("invitation-used", "text") />
             <div class="actions"><ButtonLink label=t!("layout-sign-in") href=Page::SIGN_IN.path() /></div>
             <p class="footnote">{t!("invitation-used", "not-you", contact = contact)}</p>
+            <PasteWithoutScript page=PAGE />
         </CardPage>
     }
 }
@@ -143,6 +145,7 @@ pub(super) fn ExpiredLinkPage(support: Option<String>) -> impl IntoView {
             <Emblem icon=IconName::Mail />
             <Heading title=t!("invitation-expired") lede=t!("invitation-expired", "text") />
             {support.map(|contact| view! { <p class="footnote">{t!("error-support", contact = contact)}</p> })}
+            <PasteWithoutScript page=PAGE />
         </CardPage>
     }
 }

@@ -11,6 +11,7 @@ pub(super) mod home;
 pub(super) mod invitation;
 mod items;
 pub(super) mod language;
+pub(super) mod link;
 pub(super) mod lost_device;
 mod method;
 pub(super) mod profile;

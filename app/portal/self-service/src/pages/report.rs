@@ -7,6 +7,7 @@ use postern_core::model::{ChangeNumber, SessionContext};
 use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
 use postern_identity::i18n::time;
 use postern_web::ui::activity::describe_event;
+use postern_web::ui::link::{self, PasteWithoutScript};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress};
 
@@ -20,12 +21,16 @@ const PAGE: Page = paths::REPORT_CHANGE;
 /// keeps the token out of the result page's URL.
 const RESULT_SESSION_KEY: &str = "/not-me/report";
 
+/// The query parameter of the result page. Without it, a link that is opened later would show this result.
+const RESULT_PARAMETER: &str = "form";
+
 /// The value of the parameter `start` that means "I added all of these methods myself".
 const ALL_MINE: &str = "none";
 
 pub fn routes() -> Router<AccountPages> {
     Router::new()
         .route(PAGE.path(), get(load_page).layer(Extension(StartSession::OrTransient)))
+        .merge(sessionless_form::<ChooseStart>())
         .merge(form::<RestoreAddress>(PAGE).session(StartSession::Always))
         .merge(form::<Report>(PAGE).session(StartSession::OrTransient))
 }
@@ -42,16 +47,19 @@ pub enum Stage {
 async fn load_page(visitor: Visitor, State(reports): State<Reports>) -> UiResult {
     let stage_for_error =
         |refusal: &Refusal| if *refusal == Refusal::LinkUsed { Stage::AlreadyReported } else { Stage::Expired };
-    let (ticket, stage) = if let Some(ticket) = query("ticket") {
+    let (ticket, stage) = if let Some(ticket) = link::ticket() {
         match load_stage(&reports, &visitor.context, &ticket).await {
             Err(UseCaseError::Refused(refusal)) => (ticket, stage_for_error(&refusal)),
             stage => (ticket, stage?),
         }
+    } else if query(RESULT_PARAMETER).is_some()
+        && let Some((ticket, effects)) = visitor.site.notes.get(&visitor.context, RESULT_SESSION_KEY).await?
+    {
+        (ticket, Stage::Done(effects))
     } else if let Some(refusal) = visitor.flash(PAGE).await?.refusal() {
         (String::new(), stage_for_error(refusal))
     } else {
-        let result = visitor.site.notes.get(&visitor.context, RESULT_SESSION_KEY).await?;
-        result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
+        return Ok(link::ask(PAGE));
     };
 
     render(&visitor, &reports, ticket, stage).await
@@ -81,7 +89,19 @@ async fn render(visitor: &Visitor, reports: &Reports, ticket: String, stage: Sta
     };
 
     let page = view! { <ReportPage stage ticket restore support=visitor.site.support.clone() /> };
-    Ok(Reply::page(t!("report-heading"), &[], page))
+    Ok(Reply::page(t!("report-heading"), &[link::SCRIPT], page))
+}
+
+/// Continues to the confirmation. The form carries the ticket, so it works even if another tab has opened another link.
+#[server(prefix = "/forms", endpoint = "not-me/start", protocol = HtmlForm<AccountPages>)]
+#[allow(clippy::unused_async, reason = "a server function must be async")]
+async fn choose_start(ticket: SecretText, start: Text) -> UiResult {
+    let start = match start.text().parse::<ChangeNumber>() {
+        Ok(start) => start.to_string(),
+        Err(_) if start.text() == ALL_MINE => ALL_MINE.to_owned(),
+        Err(_) => String::new(),
+    };
+    Ok(link::open(PAGE, ticket.text(), &format!("&{}={start}", field!(Report.start))))
 }
 
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm<Reports>)]
@@ -106,7 +126,7 @@ async fn report(ticket: SecretText, start: Text) -> UiResult {
 
     let result = (ticket.text(), effects);
     metrics::best_effort("report", visitor.site.notes.put(&visitor.context, RESULT_SESSION_KEY, &result).await);
-    Ok(Reply::redirect(PAGE))
+    Ok(Reply::redirect(PAGE).with_query(&format!("{RESULT_PARAMETER}=done")))
 }
 
 /// Restores the previous email address, or redirects to sign-in if a factor must be verified first.
@@ -167,7 +187,7 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
 /// any other choice could lock the owner out.
 fn start_choices(earlier: &[EarlierFactor], ticket: String) -> AnyView {
     let choice = |value: String, label: AnyView| {
-        view! { <label class="tick"><input type="radio" name=field!(Report.start) value=value required />{label}</label> }
+        view! { <label class="tick"><input type="radio" name=field!(ChooseStart.start) value=value required />{label}</label> }
     };
     let methods: Vec<_> = earlier.iter().map(|it| choice(it.start.to_string(), kind_and_date(&it.factor))).collect();
     let none =
@@ -176,15 +196,15 @@ fn start_choices(earlier: &[EarlierFactor], ticket: String) -> AnyView {
     view! {
         <Heading title=t!("report-earlier") lede=t!("report-earlier", "intro") />
         <Card>
-            <form method="get" action=PAGE.path() class="stack">
-                <input type="hidden" name=field!(Report.ticket) value=ticket />
+            <PostForm action=ChooseStart::PATH class="stack" validated_by=ValidatedBy::Browser>
+                <input type="hidden" name=field!(ChooseStart.ticket) value=ticket />
                 <fieldset class="ticks">
                     <legend>{t!("report-earlier", "question")}</legend>
                     {methods}
                     {none}
                 </fieldset>
                 <Submit label=t!("report-earlier", "continue") />
-            </form>
+            </PostForm>
         </Card>
     }
     .into_any()
@@ -307,6 +327,7 @@ fn invalid_link(reason: Message, restore: Option<AnyView>, support: Option<&str>
         <Heading title=reason.title lede=reason.text />
         {next}
         {support}
+        <PasteWithoutScript page=PAGE />
     }
     .into_any()
 }

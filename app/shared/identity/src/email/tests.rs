@@ -16,7 +16,7 @@ use super::*;
 use crate::i18n::{self, with_language};
 
 const ORIGIN: &str = "https://door.example.org";
-const REPORT_LINK: &str = "https://door.example.org/not-me?ticket=abc";
+const REPORT_LINK: &str = "https://door.example.org/not-me#ticket=abc";
 const CHOSEN_NAME: &str = "<i>Old phone</i> https://evil.test";
 
 /// An email, with the link and the code that it must contain.
@@ -197,7 +197,7 @@ fn samples() -> Vec<Sample> {
         note: None,
         applications: Vec::new(),
         has_organisation: true,
-        link: format!("{ORIGIN}/invitation?ticket=abc"),
+        link: format!("{ORIGIN}/invitation#ticket=abc"),
     };
     let invitation = InvitationEmail {
         to: owner(),
@@ -211,8 +211,8 @@ fn samples() -> Vec<Sample> {
     let failing = |step| backup_alert(sender(), ada(), step, at() - Duration::from_hours(24), at());
     let others = [
         ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/api-keys", Some(key.to_string())),
-        ("BareInvitation", bare_invitation().render(sender(), at()), "/invitation?ticket=abc", None),
-        ("Invitation", invitation.render(sender(), at()), "/invitation?ticket=abc", None),
+        ("BareInvitation", bare_invitation().render(sender(), at()), "/invitation#ticket=abc", None),
+        ("Invitation", invitation.render(sender(), at()), "/invitation#ticket=abc", None),
         ("Restored", super::template::restored(sender(), owner(), at(), at()), "/sign-in", None),
         ("BackupsFail", failing(BackupStep::Write), "/admin", None),
         ("UploadsFail", failing(BackupStep::Upload), "/admin", None),

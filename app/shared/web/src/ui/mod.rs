@@ -19,6 +19,7 @@
 //! | `flash`, `page_cookie` | what a form passes to the next page |
 //! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and its browser |
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
+//! | `link` | links that hold a secret ticket |
 //! | `document`, `components` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
 //! | `activity`, `sign_out` | texts and pages that several features show |
@@ -37,6 +38,7 @@ pub mod factor;
 mod field;
 pub mod flash;
 mod form_route;
+pub mod link;
 mod multipart;
 mod notice;
 mod opener;

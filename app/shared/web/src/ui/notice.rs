@@ -7,8 +7,10 @@ use leptos::prelude::*;
 use postern_identity::i18n;
 use sha2::{Digest, Sha256};
 
-use super::components::{Mark, NoScript};
+use super::components::{Kind, Mark, NoScript};
 use super::document::to_html;
+use super::link::{self, PasteForm};
+use super::path::Page;
 use super::reply::Reply;
 use super::return_address::FRAGMENT_SCRIPT;
 use super::site::Site;
@@ -59,6 +61,9 @@ pub enum Follow {
     /// The page posts these fields to the link automatically, or shows a button if scripts are off. This works only on
     /// the portal's own host.
     ByPost(Vec<(&'static str, String)>),
+    /// The page posts the [secret link](link) that it was opened with, or asks for one. This works only on the portal's
+    /// own host.
+    WithTicket,
 }
 
 /// The account that a [`Notice`] is about.
@@ -85,6 +90,7 @@ impl Notice {
             Follow::Automatically => (Some(FRAGMENT_SCRIPT), " form-action 'none';"),
             Follow::AfterPrefetch { .. } => (Some("prefetch.js"), " img-src https:; form-action 'none';"),
             Follow::ByPost(_) => (Some("form-post.js"), ""),
+            Follow::WithTicket => (Some(link::SCRIPT), " form-action 'self';"),
         };
         let script = script.and_then(|name| site.assets.script(name)).map(|script| script.path.clone());
 
@@ -110,7 +116,7 @@ fn NoticePage(notice: Notice, portal: String, script: Option<String>) -> impl In
         Follow::AfterPrefetch { .. } => {
             Some(view! { <NoScript><meta http-equiv="refresh" content=refresh /></NoScript> }.into_any())
         }
-        Follow::SameTab | Follow::NewTab | Follow::Never { .. } | Follow::ByPost(_) => None,
+        Follow::SameTab | Follow::NewTab | Follow::Never { .. } | Follow::ByPost(_) | Follow::WithTicket => None,
     };
 
     // A host name in the heading may wrap after each dot.
@@ -164,6 +170,7 @@ fn NextStep(follow: Follow, href: String, label: String) -> impl IntoView {
                 fields.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> });
             view! { <form method="post" action=href>{inputs.collect_view()}<button>{label}</button></form> }.into_any()
         }
+        Follow::WithTicket => view! { <PasteForm page=Page::OVERVIEW kind=Kind::Filled /> }.into_any(),
     }
 }
 
@@ -180,16 +187,16 @@ pub fn other_host(site: &Site) -> Reply {
 
 /// Renders the page for a browser that lacks the token of a shared demo.
 pub fn demo_needs_link(site: &Site) -> Reply {
-    demo_refusal(site, message!("error-demo-link"), None)
+    demo_refusal(site, message!("error-demo-link"), Follow::WithTicket)
 }
 
 /// Renders the page for a request that a proxy has forwarded to a demo that is only meant for local use. `command` is
 /// the shell command that shares the demo.
 pub fn demo_not_shared(site: &Site, command: &str) -> Reply {
-    demo_refusal(site, message!("error-demo-not-shared"), Some(command.to_owned()))
+    demo_refusal(site, message!("error-demo-not-shared"), Follow::Never { command: Some(command.to_owned()) })
 }
 
-fn demo_refusal(site: &Site, message: i18n::Message, command: Option<String>) -> Reply {
+fn demo_refusal(site: &Site, message: i18n::Message, follow: Follow) -> Reply {
     let notice = Notice::new(message.title, message.text, String::new(), String::new());
-    Notice { follow: Follow::Never { command }, ..notice }.reply(site).status(StatusCode::FORBIDDEN)
+    Notice { follow, ..notice }.reply(site).status(StatusCode::FORBIDDEN)
 }

@@ -20,13 +20,16 @@ pub const RETURN_PARAMETER: &str = "return";
 /// The list is kept in one place because features share these names, and because the language switch also appears on
 /// the error pages of requests that reach no route. A new page should use `id` to identify what it shows, and then
 /// needs no new entry here.
-pub const QUERY_PARAMETERS: [&str; 6] = ["with", "form", "factor", "ticket", "id", RETURN_PARAMETER];
+pub const QUERY_PARAMETERS: [&str; 5] = ["with", "form", "factor", "id", RETURN_PARAMETER];
 
 /// The reference documentation of the API.
 pub const API_REFERENCE: &str = "/api/docs";
 
 /// Form action of the language switcher.
 pub const CHOOSE_LANGUAGE: &str = "/forms/language";
+
+/// The form action that opens a link with a secret ticket. `public/link.js` posts to it too.
+pub const OPEN_LINK: &str = "/forms/link";
 
 crate::pages! {
     impl Page;
@@ -193,7 +196,7 @@ mod tests {
 
     #[test]
     fn is_local_accepts_only_same_origin_paths() {
-        for url in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c", "/admin/people?search=a+b%40c.org"] {
+        for url in ["/", "/totp", "/step-up?with=totp", "/gate?ticket=a-b_c", "/admin/people?search=a+b%40c.org"] {
             assert!(is_local(url), "{url}");
         }
 

@@ -4,13 +4,14 @@
 
 use std::fmt::Display;
 
-use leptos::prelude::{IntoAny, Owner, provide_context};
+use leptos::prelude::{IntoAny, Owner, provide_context, view};
 use postern_core::model::Timestamp;
 use postern_core::rules::{Features, SessionTimeouts};
 
 use super::components::{ChosenFrame, PageToken, ShowsRefusal};
 use super::document::{Document, to_html, tools};
 use super::error_page::ErrorPage;
+use super::link::OpenLinkPage;
 use super::path::Page;
 use super::site::{Assets, Script};
 
@@ -72,7 +73,7 @@ impl Samples {
     }
 }
 
-/// Adds the samples of [`ErrorPage`].
+/// Adds the samples of [`ErrorPage`], and of the page that asks for a link.
 pub fn error_pages(samples: &mut Samples) {
     for (name, page) in [
         ("not-found", ErrorPage::NotFound),
@@ -91,4 +92,5 @@ pub fn error_pages(samples: &mut Samples) {
             page.view("/", Some("the front desk, extension 12"), SessionTimeouts::default())
         });
     }
+    samples.add("open-link", "", || view! { <OpenLinkPage page=Page::OVERVIEW /> });
 }

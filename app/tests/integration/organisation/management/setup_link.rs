@@ -26,7 +26,7 @@ impl TestApp {
     pub async fn try_issue_setup_link(&self) -> Option<String> {
         let root = self.portal.organisation.management.for_command("root");
         let link = self.portal.organisation.setup.issue_link(root.actor()).await.expect("a store")?;
-        let ticket = link.url.expose().strip_prefix("https://door.example.org/setup?ticket=");
+        let ticket = link.url.expose().strip_prefix("https://door.example.org/setup#ticket=");
         Some(ticket.expect("a link to /setup").to_owned())
     }
 

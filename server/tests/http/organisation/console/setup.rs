@@ -12,7 +12,7 @@ const DETAILS: &str = "/forms/setup/details";
 const PASSKEY: &str = "/forms/setup/passkey";
 const NEEDS_LINK: &str = "You need a valid set-up link";
 
-/// Returns the path and the query of a new link.
+/// Returns the path and the ticket of a new link.
 pub async fn issue_link(app: &TestApp) -> String {
     let services = app.services();
     let link = services
@@ -68,7 +68,7 @@ on_each_store! {
         let codes = add_passkey(&mut ada, &page).await;
         assert_eq!(codes.texts("#codes code").len(), 10);
         assert_ne!(ada.session_id(), visitor_id);
-        assert!(!ada.cookies.contains_key("postern-setup"));
+        assert!(!ada.cookies.contains_key("postern-link"));
 
         let overview = ada.open(&codes.attribute(".next-step a", "href").expect("a link")).await;
         overview.page(200, "Overview");
@@ -78,14 +78,14 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ticket_leaves_the_url_at_once_and_appears_in_no_page() {
+async fn ticket_moves_into_a_cookie_and_appears_in_no_page() {
     let app = TestApp::https(Backend::Embedded).await;
     let link = issue_link(&app).await;
     let (_, ticket) = link.split_once('=').expect("a ticket");
     let mut browser = app.browser();
 
-    assert_eq!(browser.get(&link).await.location().as_deref(), Some(postern_setup::paths::SETUP.path()));
-    assert_eq!(browser.cookies["__Host-postern-setup"], ticket);
+    browser.open(&link).await;
+    assert_eq!(browser.cookies["__Host-postern-link"], ticket);
 
     let first = browser.open(postern_setup::paths::SETUP.path()).await;
     let second = enter_details(&mut browser, &link, ADA).await;
@@ -116,7 +116,7 @@ async fn stranger_sees_the_same_page_whether_a_link_or_an_administrator_exists()
     assert!(before.text().contains("postern setup-link"));
 
     let link = issue_link(&app).await;
-    for path in ["/setup", "/setup?ticket=%00", "/setup/passkey"] {
+    for path in ["/setup", "/setup#ticket=%00", "/setup/passkey"] {
         assert_eq!(stranger.open(path).await.texts("main"), before.texts("main"), "{path}");
     }
     let refused = stranger.post_form(DETAILS, &[("display_name", "Eve"), ("address", GRACE)]).await;
