@@ -60,7 +60,7 @@ pub async fn declare(app: &TestApp, gate: GateSettings, clients: &[Client]) {
     };
     let keys = KEYS.get_or_init(generate).await.clone();
     assert!(app.store.write(Write::new(key, Expect::Absent, keys, None), app.now()).await.expect("a store").is_done());
-    let applications = clients.iter().map(|client| client.application()).collect();
+    let applications = clients.iter().map(|client| client.application_with(SECRET)).collect();
     app.portal.applications.declare(Declarations { gate, applications });
 }
 
@@ -86,8 +86,9 @@ impl Client {
         }
     }
 
-    fn application(self) -> Application {
-        self.fields().create(self.id.to_owned(), Source::ConfigFile, Some(SECRET)).expect("valid fields")
+    /// Returns the application as the configuration file declares it.
+    pub fn application_with(self, secret: &str) -> Application {
+        self.fields().create(self.id.to_owned(), Source::ConfigFile, Some(secret)).expect("valid fields")
     }
 
     /// Declares only this application, with these redirect URIs, as a reload of the configuration file does.

@@ -24,6 +24,7 @@ use crate::groups::Groups;
 use crate::openid::with_any_port;
 use crate::radius::RadiusConnection;
 use crate::rule_index::RuleIndex;
+use crate::tables::DeclaredApplications;
 use postern_identity::Settings;
 use postern_identity::search::fold;
 
@@ -37,6 +38,8 @@ pub(super) struct StoredRecords {
     pub applications: Vec<Application<GroupId>>,
     /// The ids of the applications whose records are corrupt, each with a description of the problem.
     pub unreadable: BTreeMap<String, String>,
+    /// The applications in files, as they were last audited. `None` if the files have never had any.
+    pub declared: Option<DeclaredApplications>,
 }
 
 /// A snapshot of all groups, and of all applications from both the store and the configuration files.
@@ -187,6 +190,20 @@ impl Catalog {
         }
     }
 
+    /// Returns the *registration* of an application in a file, or `None` for any other id.
+    ///
+    /// The id of such an application can be used again after it was removed. The registration is a number that changes
+    /// whenever the id is added to the files, but not when its settings change. Tokens and app passwords record it, and
+    /// so never open a later application. A portal's first applications have the registration 0.
+    pub fn registration(&self, id: &str) -> Option<u64> {
+        /// The registration of an application that is not audited yet, or that another instance has already removed.
+        const UNKNOWN: u64 = u64::MAX;
+
+        self.by_id.get(id).filter(|application| application.source != Source::Store)?;
+        let Some(declared) = &self.stored.declared else { return Some(0) };
+        Some(declared.get(id).map_or(UNKNOWN, |it| it.registration))
+    }
+
     /// Returns whether any application uses OpenID Connect.
     pub fn has_clients(&self) -> bool {
         !self.clients.is_empty() || !self.stored.unreadable.is_empty()
@@ -205,8 +222,9 @@ impl Catalog {
     /// application gets stricter.
     pub fn token_rules_hash(&self) -> &str {
         self.token_rules_hash.get_or_init(|| {
-            let rules =
-                self.applications().filter_map(|it| Some((&it.id, it.to_restriction()?, &it.openid()?.redirect_uris)));
+            let rules = self.applications().filter_map(|it| {
+                Some((&it.id, self.registration(&it.id), it.to_restriction()?, &it.openid()?.redirect_uris))
+            });
             let text = serde_json::json!(rules.collect::<Vec<_>>()).to_string();
             HEXLOWER.encode(&Sha256::digest(text))
         })
@@ -223,7 +241,7 @@ impl Catalog {
     }
 
     /// Returns the id of the stored application at `host`, which must be in lower case.
-    pub fn stored_application_id(&self, host: &str) -> Option<&str> {
+    pub(super) fn stored_application_id(&self, host: &str) -> Option<&str> {
         self.stored_hosts.get(host).map(|stored| stored.application.id.as_str())
     }
 

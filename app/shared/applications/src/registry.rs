@@ -207,8 +207,9 @@ impl Registry {
     }
 
     /// Compares the applications in the configuration files with the state that was last audited, and writes an audit
-    /// event for each one that was added, changed or removed. If that fails, the error is logged, and
-    /// [`Self::retry_audit`] tries again later.
+    /// event for each one that was added, changed or removed. An added application also gets a new
+    /// [registration](Catalog::registration). If that fails, the error is logged, and [`Self::retry_audit`] tries again
+    /// later.
     pub async fn audit_declarations(&self) {
         let result = self.write_audit_events(&self.last_known()).await;
         self.state.write().is_audit_due = result.is_err();
@@ -224,12 +225,22 @@ impl Registry {
 
     async fn write_audit_events(&self, catalog: &Catalog) -> Result<(), InternalError> {
         let in_files = catalog.applications().filter(|it| matches!(it.source, Source::ConfigFile | Source::RulesFile));
-        let declared: DeclaredApplications = in_files.map(|it| (it.id.clone(), self.summarize(it))).collect();
+        let in_files: Vec<_> = in_files.collect();
 
         let key = tables::declared_applications();
         let mut tx = self.backend.begin();
+        let mut is_first_audit = false;
         loop {
-            let mut audited = tx.get(&key).await?.unwrap_or_default();
+            let audited = tx.get(&key).await?;
+            is_first_audit |= audited.is_none();
+            let mut audited = audited.unwrap_or_default();
+
+            let summarize = |application: &&Application| {
+                let known = audited.get(&application.id).map(|it| it.registration);
+                let registration = known.unwrap_or_else(|| if is_first_audit { 0 } else { self.new_registration() });
+                (application.id.clone(), self.summarize(application, registration))
+            };
+            let declared: DeclaredApplications = in_files.iter().map(summarize).collect();
             let ids: BTreeSet<String> = audited.keys().chain(declared.keys()).cloned().collect();
             let changed: Vec<String> = ids.into_iter().filter(|id| audited.get(id) != declared.get(id)).collect();
             if changed.is_empty() {
@@ -259,14 +270,22 @@ impl Registry {
             }
 
             tx.put(&key, &audited, None)?;
+            self.mark_changed(&mut tx)?;
             // A conflict can be ignored, because the next iteration reads again what is left to audit.
             tx.commit().await?.ignore_conflict();
         }
     }
 
-    fn summarize(&self, application: &Application) -> DeclaredApplication {
-        let settings = serde_json::json!(application).to_string();
-        DeclaredApplication { name: application.audit_name(), hash: self.backend.lookup.name("application", &settings) }
+    fn summarize(&self, application: &Application, registration: u64) -> DeclaredApplication {
+        let hash = self.backend.lookup.name("application", &serde_json::json!(application).to_string());
+        DeclaredApplication { name: application.audit_name(), hash, registration }
+    }
+
+    /// Returns a random number, so that nothing has to be remembered about the applications that were removed.
+    fn new_registration(&self) -> u64 {
+        let mut bytes = [0; 8];
+        self.backend.entropy.fill(&mut bytes);
+        u64::from_le_bytes(bytes)
     }
 
     /// Returns the catalog for use in a transaction. The transaction's commit fails if any application or group changes
@@ -351,6 +370,14 @@ async fn load_revision(backend: &Backend) -> Result<Option<Revision>, InternalEr
 async fn load(backend: &Backend) -> Result<StoredRecords, InternalError> {
     let now = backend.now();
     let mut stored = StoredRecords { revision: load_revision(backend).await?, ..StoredRecords::default() };
+
+    stored.declared = match backend.get(&tables::declared_applications()).await {
+        Err(error) if error.is_corruption() => {
+            tracing::error!(%error, "skipped the unreadable list of applications in files");
+            Some(DeclaredApplications::new())
+        }
+        declared => declared?,
+    };
 
     let mut groups = Groups::default();
     for Indexed { position, record, .. } in backend.records.range_all(&tables::groups(), now).await? {

@@ -48,6 +48,9 @@ pub(super) struct DeclaredApplication {
     pub name: String,
     /// A keyed hash of all settings.
     pub hash: String,
+    /// See [`Catalog::registration`](crate::Catalog::registration).
+    #[serde(default)]
+    pub registration: u64,
 }
 
 fn slot() -> String {
@@ -94,7 +97,7 @@ pub fn marker() -> RecordKey<()> {
 }
 
 /// The key of a summary of the applications in the configuration files. Postern compares the files with this summary to
-/// find changes that it still has to audit.
+/// find changes that it still has to audit, and to tell a changed application from a new one with the same id.
 pub(super) fn declared_applications() -> RecordKey<DeclaredApplications> {
     RecordKey::new(slot(), "declared-applications", 1024 * KIB)
 }

@@ -107,7 +107,7 @@ impl ForwardAuth {
         let name = checked_name(access.name)?;
 
         let catalog = self.registry.last_known();
-        let with_id = |host: &String| Some((host.clone(), catalog.stored_application_id(host)?.to_owned()));
+        let with_id = |host: &String| Some((host.clone(), catalog.application_mark(host)?));
         let applications: BTreeMap<_, _> = levels.keys().filter_map(with_id).collect();
 
         let entropy = &*self.identity.backend.entropy;
@@ -239,7 +239,7 @@ impl ForwardAuth {
         let Some(password) = found else { return Ok(None) };
 
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
-        if !catalog.has_same_application(password, request.target.host()) {
+        if !catalog.has_same_application(password, &pattern.to_string(), request.target.host()) {
             return Ok(None);
         }
 

@@ -172,7 +172,7 @@ impl Provider {
             trust_epoch: origin.is_trusted_browser.then_some(account.organisation.trust_epoch),
             // Take the epoch (the version of the application's settings) from `application`, because the redirect URI
             // was checked against that version. `current` may be newer.
-            application_epoch: application.epoch(),
+            application_epoch: catalog.registration(&application.id).unwrap_or_else(|| application.epoch()),
             requested_uri: Some(request.redirect_uri.clone()),
             authentication,
             scopes: request.scopes.clone(),

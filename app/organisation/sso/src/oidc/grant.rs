@@ -60,7 +60,8 @@ pub(super) struct Grant {
     /// The account's `trust_epoch`, if the session skipped the second factor in a trusted browser.
     pub trust_epoch: Option<u64>,
     /// The version (epoch) of the application's settings when the grant was authorised, or when a periodic check last
-    /// found it valid. The grant must meet all stricter settings that the application has had since.
+    /// found it valid. The grant must meet all stricter settings that the application has had since. An
+    /// application in a file has no epochs, so this is its [registration](Catalog::registration) instead.
     #[serde(default)]
     pub application_epoch: u64,
     /// The redirect URI of the authorization request. `None` in grants that 0.3.0 or an earlier release stored.
@@ -301,6 +302,7 @@ impl Grant {
     ///
     /// - The person verified a factor recently enough for the application's level.
     /// - The account still supports the grant (see `is_upheld`).
+    /// - The application has not been removed and added again.
     /// - The application still admits the account at the grant's level, and still has the grant's redirect URI.
     ///
     /// Each of the grant's tokens also has its own expiry, which is not checked here.
@@ -324,6 +326,7 @@ impl Grant {
         Ok(self.is_kept(now)
             && (self.is_redeemed() || now.is_within_last(CODE_LIFETIME, self.expires_at))
             && self.is_upheld(user)
+            && catalog.registration(&self.client_id).is_none_or(|number| number == self.application_epoch)
             && self.has_registered_uri(&application)
             && meets(&application.requirement)
             && application.restrictions_after(self.application_epoch).iter().all(|it| meets(&it.requirement)))

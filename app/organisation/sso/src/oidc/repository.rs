@@ -238,7 +238,8 @@ impl GrantRepository {
                     // If the grant is still valid, move it to the application's current epoch (version of its
                     // settings). If it stayed in its old epoch, later checks would keep applying stricter settings that
                     // the application no longer has.
-                    if grant.application_epoch != application.epoch()
+                    if catalog.registration(&application.id).is_none()
+                        && grant.application_epoch != application.epoch()
                         && (grant.refresh_token.is_none() || grant.can_refresh(&application, time.now))
                         && grant.is_valid(account, &corrected, &catalog, &self.identity.backend.settings, time.now)?
                     {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_applications::rules::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall,
 };
-use postern_applications::{ApplicationFields, GateSettings};
+use postern_applications::{ApplicationFields, Declarations, GateSettings};
 use postern_core::engine::Result;
 use postern_core::factor::totp as app;
 use postern_core::model::Target;
@@ -225,7 +225,7 @@ async fn creation_and_removal_require_step_up_and_notify_owner() {
     let [email] = emails.as_slice() else { panic!("{emails:?}") };
     assert!(email.subject.expose().ends_with("An app password was created for your account"));
     let text = email.text.expose();
-    assert!(text.contains("Calendar") && text.contains("/not-me?ticket=") && !text.contains("postern_"), "{text}");
+    assert!(text.contains("Calendar") && text.contains("/not-me#ticket=") && !text.contains("postern_"), "{text}");
 
     let id = ada.app_passwords().await[0];
     app.advance(STEP_UP_WINDOW + MINUTE);
@@ -432,4 +432,30 @@ async fn app_password_does_not_open_the_next_application_on_its_host() {
 
     assert_eq!(send(&app, GIT, &password).await, Err(AppPasswordRefusal::Wrong));
     send(&app, WIKI, &password).await.expect("its other application");
+}
+
+#[tokio::test]
+async fn app_password_stays_dead_when_its_host_returns_to_the_rules_file() {
+    let app = TestApp::open().await;
+    let registry = &app.portal.applications;
+    let (ada, _) = with_totp(&app).await;
+    let reload = async |gate| registry.reload(Declarations { gate, applications: Vec::new() }).await.expect("a reload");
+    reload(settings()).await;
+
+    // The first round starts from hosts without a history, and the second from hosts that were added again.
+    for _ in 0..2 {
+        let password = ada.create_password(&["wiki.example.org", "*.apps.example.org"]).await;
+        let opens = async || {
+            [
+                send(&app, WIKI, &password).await.is_ok(),
+                send(&app, "https://a.apps.example.org/", &password).await.is_ok(),
+            ]
+        };
+        reload(GateSettings { cookie_domains: vec!["example.org".to_owned()], ..settings() }).await;
+        assert_eq!(opens().await, [true; 2]);
+
+        reload(GateSettings::default()).await;
+        reload(settings()).await;
+        assert_eq!(opens().await, [false; 2]);
+    }
 }

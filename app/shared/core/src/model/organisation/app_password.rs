@@ -33,8 +33,8 @@ pub struct AppPassword {
     pub name: String,
     /// The access level (1 to 3) granted per host pattern, e.g. `wiki.example.org` or `*.example.org`.
     pub levels: BTreeMap<String, u8>,
-    /// For each host, the id of the application that used the host when the password was created. Hosts from the rules
-    /// file have no entry.
+    /// For each host, the id of the application that used the host when the password was created. A host from the rules
+    /// file has the number of its registration instead, or no entry if that is 0.
     #[serde(default)]
     pub applications: BTreeMap<String, String>,
     /// The owner's address and groups at the time when the password was created. For a wildcard host, the password

@@ -1,12 +1,12 @@
 //! Applications that are declared in the configuration files, and how they coexist with applications in the store.
 
 use postern_admin::AdminRefusal;
-use postern_applications::{HostProblem, ReloadError, Source, Warning};
+use postern_applications::{Declarations, HostProblem, ReloadError, Source, Warning};
 use postern_management::ConnectionKind;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};
-use crate::harness::oidc::{Client, declare, deliver_logouts, register};
+use crate::harness::oidc::{Client, declare, deliver_logouts, has_access, register};
 use crate::harness::{ResultExt, TestApp};
 
 #[tokio::test]
@@ -133,4 +133,58 @@ async fn logout_waits_for_an_instance_that_has_its_application_in_a_file() {
 
     app.advance(SECOND * 10);
     assert_eq!(deliver_logouts(&app).await.len(), 1);
+}
+
+const FORGE: Client = Client { id: "forge", level: 1, who: None };
+
+/// Returns a configuration whose only application is [`FORGE`], with this client secret.
+fn with_forge(secret: &str) -> Declarations {
+    Declarations { applications: vec![FORGE.application_with(secret)], ..Declarations::default() }
+}
+
+#[tokio::test]
+async fn tokens_of_a_removed_application_stay_dead_when_its_client_id_is_used_again() {
+    let app = TestApp::open().await;
+    let registry = &app.portal.applications;
+    register(&app, &[FORGE]).await;
+    registry.audit_declarations().await;
+    let original = registry.last_known().declarations().clone();
+    let carol = member(&app, CAROL, &[]).await;
+
+    // The first round starts from an application without a history, and the second from one that was added again.
+    for _ in 0..2 {
+        let tokens = FORGE.redeem(&app, &FORGE.authorize(&carol).await.expect("a code")).await.expect("tokens");
+        let code = FORGE.authorize(&carol).await.expect("a code");
+        assert!(has_access(&app, &tokens).await);
+
+        registry.reload(Declarations::default()).await.expect("a reload");
+        registry.reload(with_forge(&"n".repeat(32))).await.expect("a reload");
+        assert!(!has_access(&app, &tokens).await);
+
+        registry.reload(original.clone()).await.expect("a reload");
+        assert!(FORGE.refresh(&app, &tokens).await.is_none());
+        assert!(FORGE.redeem(&app, &code).await.is_none());
+    }
+}
+
+#[tokio::test]
+async fn tokens_survive_a_new_secret_a_rolling_restart_and_a_sweep() {
+    let app = TestApp::open().await;
+    let registry = &app.portal.applications;
+    register(&app, &[FORGE]).await;
+    let original = registry.last_known().declarations().clone();
+    let carol = member(&app, CAROL, &[]).await;
+    registry.reload(file(&[("notes.example.org", "everyone")])).await.expect("a reload");
+    registry.reload(original.clone()).await.expect("a reload");
+    let tokens = FORGE.redeem(&app, &FORGE.authorize(&carol).await.expect("a code")).await.expect("tokens");
+
+    let restarted = app.second_instance().await;
+    for declarations in [with_forge(&"n".repeat(32)), original] {
+        restarted.portal.applications.declare(declarations);
+        restarted.portal.applications.audit_declarations().await;
+        app.advance(SECOND * 10);
+        app.portal.organisation.oidc.end_invalid_grants().await.expect("a store");
+        assert!(has_access(&app, &tokens).await && has_access(&restarted, &tokens).await);
+    }
+    assert!(FORGE.refresh(&restarted, &tokens).await.is_some());
 }
