@@ -1,7 +1,5 @@
 //! Restoring a backup must not undo later revocations and deletions.
 
-#![expect(clippy::disallowed_methods, reason = "tests build store keys")]
-
 use std::sync::Arc;
 use std::time::Duration;
 
