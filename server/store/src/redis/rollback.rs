@@ -145,8 +145,9 @@ impl fmt::Display for Rollback {
         write!(f, "Redis went back to older data at {}", self.detected_at)?;
         f.write_str(if self.has_lost_access_change {
             ", and lost changes to accounts, credentials or applications. The portal admits nobody, because revoked \
-             access would work again. To get the changes back, restore the file that `postern doctor` names, if there is \
-             one. To continue without them, revoke that access again with commands, and then run `postern accept-loss`"
+             access would work again. To get the changes back, restore the file that `postern doctor` names, if there \
+             is one. To continue without them, revoke that access again with commands, and then run \
+             `postern accept-loss`"
         } else {
             ", and lost writes such as audit events; find the cause in its log, and then run `postern accept-loss`"
         })
