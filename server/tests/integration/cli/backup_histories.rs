@@ -288,7 +288,7 @@ mod slow {
             let history = History::load(&*postern.process.store().await, SystemClock.now()).await.expect("a store");
             assert_eq!(history.checkpoints.iter().filter(|it| it.cause == Cause::Recovery).count(), 1);
 
-            start_and_await_backup(&mut postern);
+            postern.process.start_again();
             assert_green(&postern);
             let (_, events) = postern.run(&["audit", "export"], &[], &[]);
             assert!(events.contains("accept-loss"), "{events}");

@@ -11,6 +11,7 @@ use testkit::commands::{ADA, Postern};
 use testkit::wait::block_until;
 
 use crate::cli::backup::{checkpoint, restore};
+use crate::cli::backup_directory::start_and_await_backup;
 
 const BEN: &str = "ben@example.org";
 
@@ -27,13 +28,6 @@ async fn portals() -> [Postern; 2] {
 
 fn default_dir(postern: &Postern) -> PathBuf {
     postern.process.data_dir().join("backups")
-}
-
-fn start_and_await_backup(postern: &mut Postern) {
-    postern.process.start_again();
-    if !postern.process.output_lines().iter().any(|line| line.contains("backup made")) {
-        postern.process.wait_for_line("backup made");
-    }
 }
 
 fn run(postern: &Postern, args: &[&str]) {
