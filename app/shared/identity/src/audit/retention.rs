@@ -184,7 +184,7 @@ impl AuditLog {
     pub async fn usage(&self) -> Result<Usage, InternalError> {
         let max_bytes = match self.backend.settings.audit_max_bytes {
             Some(bytes) => bytes,
-            None => self.backend.store.room_for_audit_log().await?.max(MIN_AUTOMATIC_BYTES),
+            None => self.backend.room_for_audit_log().await?.max(MIN_AUTOMATIC_BYTES),
         };
         let head = self.stored_head().await?.unwrap_or_default();
         Ok(Usage {

@@ -146,7 +146,7 @@ impl EmailQueue {
         }
 
         let mut tx = Transaction::new(&self.backend.records, email.created_at);
-        self.stage_job(&mut tx, lane, EmailJob::Email(email.clone()), email.expires_at)?;
+        self.stage_job(&mut tx, lane, &EmailJob::Email(email.clone()), email.expires_at)?;
         tx.commit_once().await
     }
 
@@ -174,7 +174,7 @@ impl EmailQueue {
         let backlogs = Arc::clone(&self.service_backlogs);
         tx.after_commit(async move { backlogs.lock().push(&request, now) });
 
-        self.stage_and_wake(tx, self.job(Lane::Service, EmailJob::Email(email), due, expires_at)?);
+        self.stage_and_wake(tx, self.job(Lane::Service, &EmailJob::Email(email), due, expires_at)?);
         Ok(())
     }
 
@@ -237,7 +237,7 @@ impl EmailQueue {
         }
 
         let expires_at = email.expires_at;
-        self.stage_job(tx, Lane::Invitation, EmailJob::Email(email), expires_at)
+        self.stage_job(tx, Lane::Invitation, &EmailJob::Email(email), expires_at)
     }
 
     /// Like [`Self::stage`], for an email that must not wait behind invitations.
@@ -246,7 +246,7 @@ impl EmailQueue {
     /// Fails if the email exceeds its size limit.
     pub fn stage_alert(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
         let expires_at = email.expires_at;
-        self.stage_job(tx, Lane::Notification, EmailJob::Email(email), expires_at)
+        self.stage_job(tx, Lane::Notification, &EmailJob::Email(email), expires_at)
     }
 
     /// Queues a notification in the same transaction as the change that it describes.
@@ -268,7 +268,7 @@ impl EmailQueue {
             return Ok(());
         }
         let expires_at = notification.email.expires_at;
-        self.stage_job(tx, Lane::Notification, EmailJob::Notification(notification), expires_at)
+        self.stage_job(tx, Lane::Notification, &EmailJob::Notification(notification), expires_at)
     }
 
     async fn show_in_demo(&self, notification: Notification) -> Result<(), InternalError> {
@@ -282,7 +282,7 @@ impl EmailQueue {
         &self,
         tx: &mut Transaction<'_>,
         lane: Lane,
-        job: EmailJob,
+        job: &EmailJob,
         expires_at: Timestamp,
     ) -> Result<(), InternalError> {
         self.stage_and_wake(tx, self.job(lane, job, tx.now, expires_at)?);
@@ -297,9 +297,9 @@ impl EmailQueue {
         tx.after_commit(async move { on_email_queued(lane) });
     }
 
-    fn job(&self, lane: Lane, job: EmailJob, due: Timestamp, expires_at: Timestamp) -> Result<NewJob, InternalError> {
+    fn job(&self, lane: Lane, job: &EmailJob, due: Timestamp, expires_at: Timestamp) -> Result<NewJob, InternalError> {
         let lane = if self.holds_emails() { Lane::Held } else { lane };
-        let value = self.backend.records.seal(&tables::job(), &job)?;
+        let value = self.backend.records.seal(&tables::job(), job)?;
         Ok(NewJob { lane, value, due, expires_at: expires_at + EXPIRY_GRACE })
     }
 
@@ -346,7 +346,7 @@ impl EmailQueue {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let notice = EmailJob::RestoreNotice { account, as_of, restored_at: now };
-        let job = self.job(Lane::Invitation, notice, now, now + NOTIFICATION_LIFETIME)?;
+        let job = self.job(Lane::Invitation, &notice, now, now + NOTIFICATION_LIFETIME)?;
         self.backend.enqueue_job(job, now).await
     }
 
@@ -399,7 +399,7 @@ impl EmailQueue {
                 let stored = tx.get(&key).await?;
                 if stored.is_none() {
                     let job = EmailJob::Digest { to: to.clone(), period_end };
-                    tx.enqueue(self.job(Lane::Notification, job, period_end, expires_at)?);
+                    tx.enqueue(self.job(Lane::Notification, &job, period_end, expires_at)?);
                 }
 
                 let mut digest = stored.unwrap_or_else(|| Digest::new(to.clone(), created_at));
