@@ -12,7 +12,7 @@ use super::codec;
 pub(super) const FENCED: &str = "it was upgraded, moved or replaced, so this process may no longer write to it";
 pub(super) const TIMED_OUT: &str = "Redis does not answer in time";
 pub(super) const CHECK_REPLICAS: &str = "check the replicas of Redis. If you have removed them for good, set \
-    redis.wait_replicas to 0 in Postern, and min-replicas-to-write to 0 in Redis";
+    redis.wait_replicas to 0 in Postern, and in Redis set appendonly to yes and min-replicas-to-write to 0";
 const CONNECTION_FAILED: &str = "the connection to Redis failed";
 const CHECK_CREDENTIALS: &str = "check the user and password in redis.url";
 const UNTRUSTED: &str = "the certificate of Redis is not from a trusted CA; set redis.ca_file to that CA's certificate";

@@ -17,6 +17,7 @@ mod node;
 mod poll;
 mod pool;
 mod primaries;
+mod replica_checks;
 mod replicas;
 mod replication;
 mod reservation;
@@ -45,8 +46,8 @@ use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry,
-    MAX_POSTPONEMENT, NewJob, Order, Reservation, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window,
-    Write, WriteOutcome, checkpoints_key,
+    MAX_POSTPONEMENT, NewJob, Operation, Order, RecordChange, Reservation, Revision, Scan, Scope, Store, StoreError,
+    StoredValue, Tally, Window, Write, WriteOutcome, checkpoints_key,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -306,17 +307,26 @@ impl Store for RedisStore {
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
         let mut keys = vec![self.names.name(Kind::Record, key)];
-        let mut args = vec![time_arg(now), codec::encode_condition(expect)];
-        if let Some((index, position)) = key.index_position() {
-            keys.push(self.names.index(key.slot(), index));
-            args.push(arg(position));
+        let index = key.index_position();
+        keys.extend(index.map(|(index, _)| self.names.index(key.slot(), index)));
+        let position = index.map_or("", |(_, position)| position);
+        let mut args = vec![time_arg(now), codec::encode_condition(expect), arg(position)];
+
+        let deletion = RecordChange { key: key.clone(), expect, operation: Operation::Delete };
+        let commit = Commit { records: vec![deletion], ..Commit::default() };
+        let revision = Revision(random()?);
+        let is_counted = self.bookmark.is_access_change(&commit);
+        if is_counted {
+            keys.push(self.names.commit_counter());
+            args.extend(self.bookmark.commit_args(&commit, revision));
         }
+
         let call = self.fenced(keys, args);
-        match self.run_journaled::<i64>(&scripts::DELETE, call, Durability::Immediate, Ack::Replicas).await? {
-            0 => Ok(WriteOutcome::Conflict),
-            1 => Ok(WriteOutcome::Done(())),
-            _ => Err(unexpected_reply()),
+        let number: u64 = self.run_journaled(&scripts::DELETE, call, Durability::Immediate, Ack::Replicas).await?;
+        if is_counted {
+            self.bookmark.confirm_commit(&commit, number, revision);
         }
+        Ok(WriteOutcome::done_if(number > 0))
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {

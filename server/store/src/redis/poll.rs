@@ -47,7 +47,9 @@ impl RedisStore {
         args.extend([time_arg(now), time_arg(now + MAX_POSTPONEMENT), arg(u8::from(replicas.is_remembered()))]);
 
         let (reply, reads) = Reads::track(Box::pin(self.primaries.run::<Reply>(&scripts::POLL, keys, args))).await;
-        let (count, last_access, rolled_back_at, access_lost, remembered, record, entries, due, journaled) = reply?;
+        let (count, last_access, rolled_back_at, access_lost, remembered, record, entries, due, journaled) =
+            // A full Redis can refuse the poll, and still have commits for the journal.
+            reply.inspect_err(|_| self.polled_journal_count.send_modify(|_| ()))?;
         self.polled_journal_count.send_if_modified(|known| std::mem::replace(known, journaled) != journaled);
         replicas.remember_if(remembered == Some(1));
         let rollback = self.bookmark.judge(pool, rolled_back_at, access_lost);

@@ -5,13 +5,15 @@ use std::sync::Arc;
 use fred::interfaces::{KeysInterface as _, LuaInterface as _};
 use fred::prelude::{FredResult, FromValue, Value};
 use fred::types::scripts::Script;
+use fred::util::redis_keyslot;
 use futures::FutureExt as _;
 use futures::future::join;
 use postern_core::port::Durability;
 
 use super::client::Client;
+use super::connections::Pool;
 use super::errors::to_store_error;
-use super::keys::KeyNames;
+use super::keys::{KeyNames, data_slot};
 use super::replicas::Replicas;
 use super::replication::Reads;
 use super::router::Router;
@@ -45,6 +47,13 @@ impl From<Durability> for Ack {
 }
 
 impl Primaries {
+    /// Returns how many replicas must confirm a write to `key` through `pool`.
+    pub(super) fn wait_replicas(&self, pool: &Pool, key: &str) -> u32 {
+        // Only the replicas of the records are remembered. The other primaries of a cluster may never have had any.
+        let is_with_records = || !self.router.is_clustered() || redis_keyslot(key.as_bytes()) == data_slot();
+        self.replicas.to_wait_for(pool.online_replicas() > 0 || (self.replicas.is_remembered() && is_with_records()))
+    }
+
     /// Sends one command to the primary that has `key`.
     ///
     /// Commands normally share the first connection, so that the commands of concurrent requests are pipelined.

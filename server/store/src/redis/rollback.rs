@@ -94,7 +94,7 @@ impl Bookmark {
         changes(commit, Key::is_identity_data) || self.is_access_change(commit)
     }
 
-    fn is_access_change(&self, commit: &Commit) -> bool {
+    pub fn is_access_change(&self, commit: &Commit) -> bool {
         let decides_access = self.decides_access.get().copied().unwrap_or(Key::is_identity_data);
         commit.durability == Durability::Immediate && changes(commit, decides_access)
     }

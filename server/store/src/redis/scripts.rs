@@ -18,7 +18,7 @@ scripts! {
     RELEASE = "release.lua";
     TAKE = "log.lua", "journal_state.lua", "journal.lua", "take.lua";
     READ_JOURNAL = "journal_state.lua", "read_journal.lua";
-    DELETE = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "delete.lua";
+    DELETE = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "counter.lua", "delete.lua";
     POSITIONS = "positions.lua";
     ATTEMPT = "attempt.lua";
     REFUND_ATTEMPT = "refund_attempt.lua";

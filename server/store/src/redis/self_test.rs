@@ -23,6 +23,7 @@ use super::client::Client;
 use super::cluster::NodeSlots;
 use super::codec::arg;
 use super::errors::{is_temporary, to_store_error};
+use super::journal::JournalFeed;
 use super::keys::{KeyNames, Kind};
 use super::primaries::{Ack, Primaries};
 use super::replicas::Replicas;
@@ -34,6 +35,8 @@ use crate::reservations::ReservationTable as _;
 
 /// How long the keys of an interrupted test remain.
 const TTL: Duration = Duration::from_hours(1);
+/// The same for the record that tests the journal, which ignores values that expire within a day.
+const JOURNALED_TTL: Duration = Duration::from_hours(25);
 /// The test value. Like the portal's encrypted values, it is not valid UTF-8.
 const VALUE: &[u8] = b"\x00\xff";
 const SESSION_EXPIRED: &str = "Redis expires new sessions at once; check its clock and that of this machine";
@@ -142,10 +145,12 @@ impl SelfTest {
 
     async fn run(&self) -> Result<()> {
         let Self { store, index, .. } = self;
-        let keys = vec![store.names.commit_counter(), store.names.index(&index.slot, &index.index)];
+        let [journal, ..] = store.names.journal();
+        let keys = vec![store.names.commit_counter(), store.names.index(&index.slot, &index.index), journal];
         store.primaries.run::<i64>(&scripts::SELF_TEST, keys, vec![arg(TTL.as_millis())]).await?;
 
         self.check_records().await?;
+        self.check_journal().await?;
         self.check_reservations().await?;
         self.check_counters().await?;
         self.check_logs().await?;
@@ -164,6 +169,17 @@ impl SelfTest {
         // Reading the index also deletes the stale position that `self_test.lua` has added.
         verify("an index", store.range(index, *now).await?.len() == 1)?;
         verify("a record", store.take(key, *now).await?.as_deref() == Some(VALUE))
+    }
+
+    async fn check_journal(&self) -> Result<()> {
+        let Self { store, key, now, .. } = self;
+        let feed = JournalFeed::with_former_records(store).await?;
+        let after = feed.read_confirmed(None).await?.last;
+
+        store.put(key.clone(), VALUE.to_vec(), Some(*now + JOURNALED_TTL), *now).await?;
+        store.remove(key, *now).await?;
+        let page = feed.read_confirmed(Some(after)).await?;
+        verify("the journal", page.after == after && page.commits.len() == 2)
     }
 
     /// Acquires and releases a reservation. This avoids `Store::reserve`, which releases in the background and would

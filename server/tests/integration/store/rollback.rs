@@ -111,7 +111,10 @@ mod slow {
 
     #[tokio::test]
     async fn lost_command_closes_the_portal_until_a_restore() {
-        let mut postern = Postern::redis().with_account().await.running();
+        let mut postern = Postern::redis().with_account().await;
+        postern.process.set("POSTERN_BACKUP_DIR", "backups");
+        let mut postern = postern.running();
+        postern.process.wait_for_line("backup made");
         let dir = tempfile::tempdir().expect("a directory");
         let dir = dir.path().to_str().expect("a path");
 
@@ -128,7 +131,7 @@ mod slow {
         assert_eq!(status(&postern.process, "/sign-in").await, 503, "a restart is no cure");
 
         postern.process.stop();
-        succeed(&postern, &["restore", dir, "--replace", "--discard-newer"]);
+        succeed(&postern, &["restore", dir, "--replace"]);
         postern.process.start_again();
         assert_eq!(status(&postern.process, "/sign-in").await, 200);
         assert_eq!(postern.json(&["list"])[0]["status"], "disabled");
@@ -154,6 +157,22 @@ mod slow {
             until("the portal is ready", async || browser.get("/readyz").await.status == 200).await;
             assert_eq!(browser.get("/sign-in").await.status, 503, "application: {is_application}");
         }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn lost_removal_of_a_user_of_the_mfa_api_closes_the_portal() {
+        let mut app = TestApp::open(Backend::redis()).await;
+        let mut service = service(&app).await;
+        let (user, _) = totp_user(&app, &mut service).await;
+        assert_eq!(app.redis().cli(&["save"]), "OK");
+
+        service.delete(&format!("/totp/{user}")).await.expect(204);
+        crash(app.redis());
+
+        let mut browser = Browser::new(app.address, &app.origin);
+        until("the portal is ready", async || browser.get("/readyz").await.status == 200).await;
+        let page = browser.get("/sign-in").await;
+        assert!(page.status == 503 && page.text().contains("This portal is closed"), "{page:?}");
     }
 
     #[tokio::test]

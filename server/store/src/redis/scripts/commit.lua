@@ -156,9 +156,6 @@ end
 write_journal()
 
 if counter then
-  redis.call('HSET', counter, 'count', number, bookmark, number)
-  if access_revision ~= '' then
-    redis.call('HSET', counter, 'last-access', number .. ':' .. access_revision)
-  end
+  count_commit(counter, bookmark, number, access_revision)
 end
 return number or 1

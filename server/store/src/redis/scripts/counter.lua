@@ -23,3 +23,11 @@ local function checked_count(counter, bookmark, confirmed, access)
   end
   return highest
 end
+
+-- Stores the number of a commit. `access_revision` is its revision if it is an access change, and otherwise ''.
+local function count_commit(counter, bookmark, number, access_revision)
+  redis.call('HSET', counter, 'count', number, bookmark, number)
+  if access_revision ~= '' then
+    redis.call('HSET', counter, 'last-access', number .. ':' .. access_revision)
+  end
+end

@@ -1,5 +1,10 @@
--- Deletes a record if it meets a condition. Returns 1 if the record was deleted, and otherwise 0.
--- KEYS: the record; its index, if any. ARGV: now; the condition; the record's position in the index, if any.
+-- Deletes a record if it meets a condition. Returns 0 if it does not, and otherwise what `commit.lua` returns.
+--
+-- KEYS: the record; its index, if any; the commit counter, if the deletion is counted.
+-- ARGV: now; the condition; the record's position in the index, or ''. If the deletion is counted, the arguments of
+--   `checked_count` and a revision follow.
+local bookmark = ARGV[4]
+local counter = bookmark and table.remove(KEYS)
 local current = revision_of(KEYS[1], tonumber(ARGV[1]))
 local is_deleted = current and is_met(ARGV[2], current)
 -- Update the index first, so that a damaged index fails the script before it has changed anything.
@@ -12,4 +17,9 @@ end
 note_record(KEYS[1], false, false)
 redis.call('DEL', KEYS[1])
 write_journal()
-return 1
+if not counter then
+  return 1
+end
+local number = checked_count(counter, bookmark, tonumber(ARGV[5]), ARGV[6]) + 1
+count_commit(counter, bookmark, number, ARGV[7])
+return number
