@@ -1,11 +1,12 @@
 //! Keeps backups and journal files from filling the disk that the store needs.
 
+use std::fs::File;
 use std::io;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 
-use nix::sys::statvfs::statvfs;
 use postern_config::BackupSettings;
+use postern_platform::files::{DiskSpace, disk_space};
 use postern_store::EmbeddedStore;
 
 use super::files::create_dir_for_service;
@@ -31,12 +32,9 @@ impl BackupDisk {
     ///
     /// Fails if the disk has less room than the reserve, plus the size of the store's file if that is on the same disk.
     /// The embedded store grows by doubling its file.
-    #[cfg_attr(target_os = "linux", expect(clippy::useless_conversion, reason = "macOS counts blocks in 32 bits"))]
     pub fn check_room(&self) -> io::Result<()> {
         create_dir_for_service(&self.dir)?;
-        let disk = statvfs(&self.dir)?;
-        let [free, total] = [disk.blocks_available(), disk.blocks()]
-            .map(|blocks| u64::from(blocks).saturating_mul(disk.fragment_size()));
+        let DiskSpace { free, total } = disk_space(&File::open(&self.dir)?)?;
 
         let device = self.dir.metadata()?.dev();
         let store = self.store_file.metadata().ok().filter(|file| file.dev() == device);

@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result, ensure};
 use indicatif::HumanBytes;
 use postern_backup::Scratch;
 use postern_config::Config;
-use postern_platform::files::free_space;
+use postern_platform::files::disk_space;
 use redb::backends::FileBackend;
 
 /// Creates the temporary file. Fails if its disk has less than `needed_bytes` free.
@@ -16,7 +16,7 @@ pub(crate) fn create(config: &Config, needed_bytes: u64) -> Result<Scratch> {
     let file = create_file(config).context("cannot create a temporary file; set TMPDIR to a writable folder")?;
 
     ensure!(
-        free_space(&file)? >= needed_bytes,
+        disk_space(&file)?.free >= needed_bytes,
         "the temporary file needs {}; set TMPDIR to a folder with that much free space",
         HumanBytes(needed_bytes)
     );

@@ -49,15 +49,24 @@ pub fn check_writable(dir: &Path) -> io::Result<()> {
     fs::remove_file(probe)
 }
 
-/// Returns how many more bytes an ordinary user can write to the file system that holds `file`.
+/// The size of a file system in bytes.
+#[derive(Clone, Copy, Debug)]
+pub struct DiskSpace {
+    /// How many more bytes an ordinary user can write.
+    pub free: u64,
+    pub total: u64,
+}
+
+/// Returns the size of the file system that holds `file`.
 ///
 /// # Errors
 ///
 /// Fails if the file system does not report its size.
 #[cfg_attr(target_os = "linux", expect(clippy::useless_conversion, reason = "macOS counts blocks in 32 bits"))]
-pub fn free_space(file: &File) -> io::Result<u64> {
+pub fn disk_space(file: &File) -> io::Result<DiskSpace> {
     let disk = nix::sys::statvfs::fstatvfs(file)?;
-    Ok(u64::from(disk.blocks_available()).saturating_mul(disk.fragment_size()))
+    let bytes = |blocks| u64::from(blocks).saturating_mul(disk.fragment_size());
+    Ok(DiskSpace { free: bytes(disk.blocks_available()), total: bytes(disk.blocks()) })
 }
 
 /// Asks Linux to drop a synced file from the page cache, so that the next read comes from the disk. A file system may

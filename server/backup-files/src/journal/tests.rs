@@ -164,7 +164,7 @@ fn journal_stops_before_it_takes_the_room_of_the_store() {
     let journal_files = || list_journals(dir.path(), &sealer()).expect("a directory").len();
 
     // The file is sparse, so it takes no room itself.
-    store.set_len(postern_platform::files::free_space(&store).expect("a size") * 2).expect("a file");
+    store.set_len(postern_platform::files::disk_space(&store).expect("a size").total).expect("a file");
     FakeStore::new(dir.path()).run("a");
     assert_eq!(journal_files(), 0);
 

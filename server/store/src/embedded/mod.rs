@@ -46,7 +46,7 @@ const SWEEP_BATCH: usize = 250;
 /// The number of free bytes that the disk needs for the store to be healthy. The file grows in large steps.
 const MIN_FREE_BYTES: u64 = 16 << 20;
 
-/// The audit log may take one part in this many of the space that the store has. The rest is needed because the file is
+/// The audit log may take one part in this many of the store's disk. The rest is needed because the file is
 /// up to three times as large as its contents, and because each backup is a full copy.
 const AUDIT_LOG_DIVISOR: u64 = 5;
 
@@ -235,7 +235,7 @@ fn write_scratch_file(path: &Path) -> std::io::Result<()> {
 
 /// Returns the available bytes on the file system containing `dir`, if known.
 fn free_space(dir: &Path) -> Option<u64> {
-    postern_platform::files::free_space(&std::fs::File::open(dir).ok()?).ok()
+    Some(postern_platform::files::disk_space(&std::fs::File::open(dir).ok()?).ok()?.free)
 }
 
 /// Returns an error message if the disk has too little free space.
@@ -406,16 +406,17 @@ impl Store for EmbeddedStore {
         self.update(move |tables| values.into_iter().try_for_each(|value| tables.import(value, time))).await
     }
 
-    /// Checks the store's health. After a failed write, also reopens the database and tries a write, so a server must
-    /// call this regularly in order to recover from a full disk.
     async fn room_for_audit_log(&self) -> Result<u64> {
-        // Count the file itself as room, so that the answer does not shrink as the log grows. A failure must not count
-        // as a small disk, because events would then be dropped.
-        let room = std::fs::File::open(&self.file.path)
-            .and_then(|file| Ok(postern_platform::files::free_space(&file)? + file.metadata()?.len()));
-        Ok(room.map_err(|error| StoreError::Unavailable(error.to_string()))? / AUDIT_LOG_DIVISOR)
+        // A failure must not count as a small disk, because events would then be dropped.
+        let sizes = std::fs::File::open(&self.file.path)
+            .and_then(|file| Ok((postern_platform::files::disk_space(&file)?, file.metadata()?.len())));
+        let (disk, file) = sizes.map_err(|error| StoreError::Unavailable(error.to_string()))?;
+        // Other programs' files lower the limit only when the store itself is running out of room.
+        Ok((disk.total / AUDIT_LOG_DIVISOR).min(u64::midpoint(disk.free, file)))
     }
 
+    /// Checks the store's health. After a failed write, also reopens the database and tries a write, so a server must
+    /// call this regularly in order to recover from a full disk.
     async fn ping(&self) -> Result<()> {
         if let Some(reason) = self.fatal_error() {
             return Err(unavailable(reason));

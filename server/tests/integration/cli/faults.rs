@@ -498,9 +498,10 @@ async fn default_limit_of_the_audit_log_follows_the_room_of_the_store() {
 
     // Other programs use the disk too, so the free space is known only roughly.
     let temporary_dir = std::fs::File::open(std::env::temp_dir()).expect("a folder");
-    let fifth = postern_platform::files::free_space(&temporary_dir).expect("a disk") / 5;
+    let disk = postern_platform::files::disk_space(&temporary_dir).expect("a disk");
+    let room = (disk.total / 5).min(disk.free / 2);
     let on_disk = limit(&start_healthy(Postern::without_store(), Check::AuditLog).await).await;
-    assert!((fifth / 2..=(2 * fifth).max(256 << 20)).contains(&on_disk), "{on_disk} of {fifth}");
+    assert!((room / 2..=(2 * room).max(256 << 20)).contains(&on_disk), "{on_disk} of {room}");
 
     let mut postern = start_healthy(Postern::redis(), Check::AuditLog).await;
     for (maxmemory, expected) in [("0", 256 << 20), ("8gb", 4 << 30)] {
