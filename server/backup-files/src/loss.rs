@@ -44,9 +44,9 @@ impl fmt::Display for DataLoss {
             f,
             "{verdict}: it lacks changes that were saved up to {ends_at}. A copy of the portal that shares the backups \
              can also cause this. To get the changes back, {download}stop the portal and run `postern restore \
-             {argument} --replace`. If restoring would discard newer changes, that command lists them and restores \
-             nothing. To continue without the lost changes, run `postern accept-loss`, and then revoke again any \
-             access that they had revoked. Decide soon, because a backup bucket deletes old files"
+             {argument} --replace`. If the store may have newer changes, that command lists those that it knows, and \
+             asks for --discard-newer. To continue without the lost changes, first revoke again any access that they \
+             had revoked, and then run `postern accept-loss`. Decide soon, because a backup bucket deletes old files"
         )
     }
 }

@@ -117,13 +117,9 @@ impl BackupSchedule {
     pub async fn finish_command(&self) -> io::Result<()> {
         self.recorder.flush().await?;
 
-        let maintenance = &self.source.maintenance;
-        let catalog = self.directory.catalog().await?;
-        let history = self.directory.history().await?;
-        let newest = catalog.newest_of(maintenance.store_identity(), &history);
-        if !newest.is_some_and(|newest| self.is_continued(newest, &history))
-            && (!self.source.store.is_shared() || check_no_instances(maintenance.store()).await.is_ok())
-        {
+        let BackupSource { maintenance, store, .. } = &self.source;
+        let is_alone = !store.is_shared() || check_no_instances(maintenance.store()).await.is_ok();
+        if is_alone && !self.has_restorable_backup().await? {
             self.run_round(&mut Progress::default()).await;
             let BackupFailures { backup, upload, .. } = self.health.failures();
             if let Some(failure) = backup.or(upload) {
@@ -133,6 +129,15 @@ impl BackupSchedule {
 
         self.recorder.allow_uploads().await;
         self.finish().await
+    }
+
+    async fn has_restorable_backup(&self) -> io::Result<bool> {
+        let catalog = self.directory.catalog().await?;
+        let history = self.directory.history().await?;
+        let newest = catalog.newest_of(self.source.maintenance.store_identity(), &history);
+        let Some(newest) = newest.filter(|newest| self.is_continued(newest, &history)) else { return Ok(false) };
+        // The backup may need a master key that has been removed.
+        self.is_readable(newest.clone()).await
     }
 
     /// Compares the bucket with the store, makes a backup if one is due, and uploads the files. Returns how long to

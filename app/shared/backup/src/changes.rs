@@ -13,18 +13,13 @@ use postern_identity::audit::{AuditDifference, AuditEvent};
 
 use super::backup::BackupSealer;
 use super::history::Divergence;
-use super::master_keys::is_sealed_by_api_secret;
-use super::restore::vault_of;
+use super::restore::is_unaudited;
 
 /// Returns whether a write in the journal changed people's data, as opposed to the portal's own bookkeeping. For a
 /// deletion, `ciphertext` is empty.
 pub fn is_change(key: &Key, ciphertext: &[u8], sealer: &BackupSealer) -> bool {
     is_unaudited(key)
         || AuditEvent::from_pending(key, ciphertext, &sealer.sealer).is_some_and(|event| event.is_change())
-}
-
-fn is_unaudited(key: &Key) -> bool {
-    vault_of(key).is_some() || is_sealed_by_api_secret(key.name())
 }
 
 /// Collects the revocations and other lasting changes that are in backups or journal files but missing from a store.

@@ -134,6 +134,14 @@ impl History {
         file.goes_beyond(Point { checkpoint: last_shared.id, position }).then_some(divergence)
     }
 
+    /// Returns whether both histories continue from a shared checkpoint, without a restore or an accepted loss in either.
+    pub fn has_only_gone_back_from(&self, other: &Self) -> bool {
+        let is_routine = |later: &[Checkpoint]| later.iter().all(|checkpoint| checkpoint.cause == Cause::Routine);
+        let mut own = self.checkpoints.iter().enumerate();
+        let later = own.find_map(|(index, own)| Some((&self.checkpoints[..index], other.checkpoints_after(own.id)?)));
+        later.is_some_and(|(own, others)| is_routine(own) && is_routine(others))
+    }
+
     /// Adds the oldest checkpoints back to this history. The log of checkpoints has a limited length, so an `ancestor`
     /// can still have checkpoints that this history has dropped. Returns whether any were added.
     pub fn extend_back(&mut self, ancestor: &Self) -> bool {

@@ -13,6 +13,7 @@ use postern_identity::settings::{Field, ParseResult, Reader, expected, list, max
 use toml::de::{DeTable, DeValue};
 
 use super::table::{Value, ValueReader};
+use crate::copy;
 use crate::files::TomlFile;
 use crate::origin::public_origin;
 use crate::parse;
@@ -52,7 +53,8 @@ pub(super) fn section() -> Field<GateSettings> {
 
 /// Checks that browsers will accept the gate cookies.
 fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettings, reader: &mut Reader) {
-    let needs_cookie = rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)));
+    // A restored copy runs on localhost, and no proxy asks it.
+    let needs_cookie = !copy::is_copy(reader) && rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)));
     if needs_cookie && public_origin(reader).is_some_and(|origin| !origin.is_https()) {
         reader.error(
             "public_origin",

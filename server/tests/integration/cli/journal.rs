@@ -2,12 +2,15 @@
 
 use std::path::PathBuf;
 
+use data_encoding::BASE64;
 use postern_admin::checks::Check;
 use postern_backup_files::list_backups;
 use postern_core::port::{Clock as _, Key};
 use postern_platform::SystemClock;
+use reqwest::Method;
 use serde_json::{Value, json};
-use testkit::commands::{ADA, Postern};
+use testkit::browser::Browser;
+use testkit::commands::{ADA, MASTER, Postern};
 use testkit::wait::block_until;
 
 use crate::cli::backup::{checkpoint, restore};
@@ -94,6 +97,22 @@ async fn command_right_after_a_restore_makes_the_backup_that_its_journal_needs()
 }
 
 #[tokio::test]
+async fn command_makes_a_backup_if_the_last_one_needs_a_removed_master_key() {
+    let mut postern = portal(Postern::without_store()).await;
+    start_and_await_backup(&mut postern);
+    postern.process.stop();
+    let new = BASE64.encode(&[8; 32]);
+    postern.process.set("POSTERN_MASTER_KEY", &format!("{new},{}", BASE64.encode(&MASTER)));
+    run(&postern, &["rotate-keys", "--drop-old"]);
+    postern.process.set("POSTERN_MASTER_KEY", &new);
+
+    run(&postern, &["accounts", "disable", ADA]);
+
+    let (status, output) = restore(&postern, &default_dir(&postern), &["--check"]);
+    assert_eq!(status, 0, "{output}");
+}
+
+#[tokio::test]
 async fn instance_copies_a_command_from_another_machine() {
     let mut postern = portal(Postern::redis()).await;
     start_and_await_backup(&mut postern);
@@ -156,6 +175,28 @@ async fn commits_that_reuse_lost_numbers_are_another_history() {
     assert!(postern.process.doctor().has_problem(Check::DataLoss));
     let (status, output) = restore(&Postern::without_store(), &default_dir(&postern), &[]);
     assert!(status == 1 && output.contains("several histories"), "{output}");
+}
+
+#[tokio::test]
+async fn restore_over_a_store_that_went_back_needs_the_flag_for_a_new_vault() {
+    let mut postern = portal(Postern::redis()).await;
+    start_and_await_backup(&mut postern);
+    postern.process.stop();
+    let mut redis = postern.redis.take().expect("a server");
+    assert_eq!(redis.cli(&["save"]), "OK");
+    run(&postern, &["accounts", "disable", ADA]);
+    run(&postern, &["backup", "lost.backup"]);
+    redis.stop();
+    redis.start_again();
+
+    postern.process.start_again();
+    let mut browser = Browser::api_client(postern.process.address, &postern.process.origin());
+    let request = browser.request(Method::POST, "/api/v1/vault/totps").header("X-User-Hash", "a".repeat(32));
+    browser.send(request.json(&json!({ "totps": [{ "enc_secret": "secret" }] }))).await.expect(200);
+    postern.process.stop();
+
+    let (status, output) = restore(&postern, "lost.backup".as_ref(), &["--replace"]);
+    assert!(status == 1 && output.contains("--discard-newer"), "{output}");
 }
 
 #[tokio::test]

@@ -74,6 +74,21 @@ async fn restore_names_its_store_when_it_refuses_and_when_it_succeeds() {
     }
 }
 
+#[tokio::test]
+async fn portal_with_forward_auth_rules_can_be_copied() {
+    let mut postern = Postern::embedded().await.with_account().await;
+    let rules = postern.process.data_dir().join("rules.toml");
+    std::fs::write(&rules, "[[rule]]\nhosts = ['wiki.example.org']\nlevel = 2").expect("a file");
+    postern.process.trust_test_as_proxy();
+    postern.process.set("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org");
+    postern.process.set("POSTERN_GATE_RULES_FILE", text(&rules));
+    let file = back_up(&postern);
+    let folder = tempfile::tempdir().expect("a directory");
+
+    succeed(&postern, &["restore", text(&file), "--copy-to", text(folder.path())]);
+    succeed(&postern, &["accounts", "show", ADA, "--data-dir", text(folder.path())]);
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn copy_reaches_nothing_of_the_portal_even_when_it_is_served() {
     for postern in [Postern::embedded().await, Postern::redis()] {

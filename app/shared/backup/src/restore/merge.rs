@@ -14,7 +14,7 @@ use postern_identity::accounts::tables::{self, DELETIONS_LIMITS, USER};
 use postern_identity::audit::is_audit_key;
 use postern_identity::people::tables::is_derived;
 
-use super::keys::{SHARED_VAULT_SLOT, VAULT, is_carried_over, is_vault_data, record_kind, vault_of};
+use super::keys::{SHARED_VAULT_SLOT, VAULT, is_carried_over, is_unaudited, is_vault_data, record_kind, vault_of};
 use super::plan::RestorePlan;
 use super::report::RestoreReport;
 use super::restorer::Restorer;
@@ -154,7 +154,50 @@ impl Merge<'_> {
             // numbers can rule that out.
             history.end().is_some_and(|end| end.position.is_some() && self.history.goes_beyond(end))
         };
-        if is_superseded { Ok(()) } else { self.look_for_user_data(store).await }
+        if is_superseded {
+            return Ok(());
+        }
+
+        // A store that was rolled back and has only been running since has nothing to lose. Its audit log shows any
+        // changes to the accounts that both have, and the caller checks that.
+        let is_newer_version = Stamp::load(store, self.restorer.now).await?.is_some_and(Stamp::is_newer);
+        if history.has_only_gone_back_from(&self.history)
+            && !is_newer_version
+            && self.has_same_unaudited_data(store).await?
+        {
+            return Ok(());
+        }
+        self.look_for_user_data(store).await
+    }
+
+    /// Returns whether the snapshot has each account of the store, and both have the same vaults and users of the MFA
+    /// API.
+    async fn has_same_unaudited_data(&self, store: &dyn Store) -> Result<bool, StoreError> {
+        let now = self.restorer.now;
+        let equal = self.backup.scratch.values();
+        let mut scan = store.scan(Scope::Everything, now).await?;
+        while let Some(values) = scan.next().await? {
+            for value in values.iter().filter(|value| value.is_long_lived(now)) {
+                let Content::Record(record, _) = &value.content else { continue };
+                let copy = self.backup.get(&value.key, ValueKind::Record)?;
+                if is_unaudited(&value.key) {
+                    if !matches!(&copy, Some(Content::Record(copy, _)) if copy.value == record.value) {
+                        return Ok(false);
+                    }
+                    equal.insert(&value.key, &value.content)?;
+                } else if copy.is_none() && self.restorer.is_user_data(value) {
+                    return Ok(false);
+                }
+            }
+        }
+
+        for value in self.backup.select(is_unaudited) {
+            let value = value?;
+            if matches!(value.content, Content::Record(..)) && equal.get(&value.key, ValueKind::Record)?.is_none() {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 
     /// Notes in the report whether a store that the restore would overwrite has any user data.
