@@ -9,11 +9,11 @@ use std::time::{Duration, Instant};
 
 use axum::Router;
 use axum::extract::{MatchedPath, Request};
-use axum::response::{IntoResponse as _, Response};
+use axum::response::Response;
 use axum::routing::Route;
 use futures::FutureExt as _;
 use http::request::Parts;
-use http::{HeaderValue, Method, StatusCode, Uri, header};
+use http::{HeaderValue, Method, Uri, header};
 use metrics::{counter, histogram};
 use postern_config::{Config, ConnectionLimits, PublicOrigin};
 use postern_core::model::Network;
@@ -218,7 +218,7 @@ impl Edge {
         let stays_open =
             health::PATHS.contains(&path) || path == proxy_report::PATH || path.starts_with(Assets::PREFIX);
         let Some(store) = self.store.as_ref().filter(|_| !stays_open) else { return dispatch.await };
-        store.unless_closed(dispatch).await.unwrap_or_else(|| Err(StatusCode::SERVICE_UNAVAILABLE.into_response()))
+        store.unless_closed(dispatch).await.unwrap_or_else(|| Err(errors::closed()))
     }
 
     /// Runs `dispatch`. If its response [reports a change](replication) to the client, delays that response until the

@@ -3,6 +3,7 @@
 
 use std::any::Any;
 
+use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, Uri, header};
 use postern_core::engine::InternalError;
@@ -31,6 +32,15 @@ impl ErrorFormat {
             Self::Page
         }
     }
+}
+
+/// Marks the response of a portal that is closed.
+#[derive(Clone, Copy)]
+struct Closed;
+
+/// Returns the bare response of a portal that is closed, for [`render`].
+pub(crate) fn closed() -> Response {
+    (StatusCode::SERVICE_UNAVAILABLE, Extension(Closed), ()).into_response()
 }
 
 /// Logs an internal error and renders it.
@@ -91,6 +101,7 @@ fn error_page(response: &Response) -> ErrorPage {
         StatusCode::TOO_MANY_REQUESTS => {
             ErrorPage::RateLimited { wait_secs: retry_after.unwrap_or(InternalErrorKind::RETRY_AFTER) }
         }
+        _ if response.extensions().get::<Closed>().is_some() => ErrorPage::Closed,
         StatusCode::SERVICE_UNAVAILABLE => ErrorPage::Unavailable { wait_secs: InternalErrorKind::RETRY_AFTER },
         status if status.is_client_error() => ErrorPage::BadRequest,
         _ => ErrorPage::InternalError { reference: reference(response) },

@@ -61,6 +61,8 @@ pub enum ErrorPage {
         /// The seconds after which to retry.
         wait_secs: u64,
     },
+    /// The portal admits nobody until an operator has dealt with a loss of data.
+    Closed,
     /// The blocking pool's queue is full.
     Overloaded {
         /// The seconds after which to retry.
@@ -89,6 +91,7 @@ impl ErrorPage {
             Self::RateLimited { .. } | Self::TooManySessions { .. } => message!("error-rate-limited"),
             Self::InternalError { .. } => message!("error-internal"),
             Self::Unavailable { .. } => message!("error-unavailable"),
+            Self::Closed => message!("error-closed"),
             Self::Overloaded { .. } => message!("error-busy"),
         }
     }
@@ -160,7 +163,7 @@ impl ErrorPage {
         match self {
             Self::SessionExpired | Self::Ended => begin(t!("error-begin"), Vec::new()),
             Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in", String::new())]),
-            Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Overloaded { .. } => {
+            Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Closed | Self::Overloaded { .. } => {
                 link(t!("error-try-again"), target)
             }
             Self::PageTooOld => link(t!("error-open-again"), target),

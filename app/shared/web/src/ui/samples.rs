@@ -86,6 +86,7 @@ pub fn error_pages(samples: &mut Samples) {
         ("too-many", ErrorPage::RateLimited { wait_secs: 40 }),
         ("fault", ErrorPage::InternalError { reference: "f3k9-22xq".to_owned() }),
         ("away", ErrorPage::Unavailable { wait_secs: 5 }),
+        ("closed", ErrorPage::Closed),
         ("busy", ErrorPage::Overloaded { wait_secs: 5 }),
     ] {
         samples.add(format!("message-{name}"), "", || {
