@@ -22,7 +22,7 @@ impl Confirmation {
             bail!("this cannot be undone: add --yes to confirm, or run the command in a terminal")
         };
 
-        eprint!("This cannot be undone. To confirm, type {} again: ", self.target);
+        eprint!("This cannot be undone. To confirm, type {}: ", self.target);
         let mut input = String::new();
         terminal.read_line(&mut input)?;
         ensure!(normalize(input.trim()) == normalize(&self.target), "that does not match; nothing was changed");

@@ -128,7 +128,9 @@ fn reason_text(reason: &Reason, account: &str) -> String {
         Reason::SecondFactorNeeded => {
             "a second factor is required and the account has none. The user must add one after signing in.".to_owned()
         }
-        Reason::NoRecoveryCodeLeft => "all of the account's recovery codes are used.".to_owned(),
+        Reason::NoRecoveryCodeLeft => {
+            "all of the account's recovery codes are used, or a restore revoked them.".to_owned()
+        }
         Reason::RecoveryLinkIssued { until } => format!("a recovery link is valid until {until}."),
         Reason::FactorUnsupported { name } => format!("this build does not support the method {name:?}."),
         Reason::FactorDamaged { name } => {

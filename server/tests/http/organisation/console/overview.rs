@@ -164,7 +164,7 @@ async fn steps_without_a_form_of_their_own_lead_to_instructions() {
     for (label, instruction) in [
         ("Add a second administrator", "“Grant role”"),
         ("Choose another", "“Grant role”"),
-        ("Schedule backups", "in the setting backup.dir"),
+        ("Schedule backups", "the setting backup.every"),
     ] {
         let (_, href) = links.iter().find(|(text, _)| text == label).expect(label);
         let path = href.split_once('#').map_or(href.as_str(), |(path, _)| path);
@@ -213,7 +213,8 @@ async fn rejected_invitation_needs_attention() {
 
 #[tokio::test]
 async fn failed_backup_needs_attention() {
-    let app = TestApp::with(Backend::redis(), &[("POSTERN_BACKUP_DIR", "/dev/null/backups")]).await;
+    let settings = [("POSTERN_BACKUP_DIR", "/dev/null/backups"), ("POSTERN_BACKUP_EVERY", "24h")];
+    let app = TestApp::with(Backend::redis(), &settings).await;
     let mut browser = sign_in_admin(&app, Some(Role::Auditor)).await;
 
     until("the first attempt ends", async || problems(&mut browser).await != ["There is no backup yet"]).await;
