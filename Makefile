@@ -107,7 +107,7 @@ test-extended: setup-test-slow build ## Repeats tests on Redis and with a random
 	$(TEST_FAST_CRATES) -- state_machine$(SLOW))
 	$(call step,install from git with other compiler flags,cd /; RUSTFLAGS=-Ctarget-cpu=native cargo install --locked --debug --force \
 	--git 'file://$(CURDIR)' --target-dir '$(TARGET)/from-git' --root '$(TARGET)/from-git'; \
-	cd '$(CURDIR)/end2end'; POSTERN_BIN='$(TARGET)/from-git/bin/postern' npx playwright test --project redis walkthrough/)
+	cd '$(CURDIR)/end2end'; POSTERN_BIN='$(TARGET)/from-git/bin/postern' npx playwright test walkthrough/ --project redis)
 	$(call step,accessibility sweep,cd end2end; $(DEBUG_BINARY) npm run --silent test:sweep)
 
 setup-%:

@@ -71,7 +71,10 @@ async fn serve_makes_one_backup_in_the_old_version_even_if_it_is_interrupted() {
     let files = fs::read_dir(backup_dir(&portal)).expect("a directory");
     let headers = files.map(|file| Backup::open(&file.expect("an entry").path()).expect("a backup").header);
     assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [11]);
-    assert!(String::from_utf8_lossy(&portal.run(&["restore", "--check", "backups/before-upgrade"])).contains("Accounts: 8."));
+    assert!(
+        String::from_utf8_lossy(&portal.run(&["restore", "--check", "backups/before-upgrade"]))
+            .contains("Accounts: 8.")
+    );
     assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
 }
 
