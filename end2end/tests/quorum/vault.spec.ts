@@ -69,6 +69,8 @@ test("share in a vault approves with one click and one passkey prompt", async ({
   await ben.quorumRequest.open();
   await ben.quorumRequest.share.press("ControlOrMeta+v");
   expect(new TotpApp(KEY).recent()).toContain(await ben.quorumRequest.share.inputValue());
+  // Ada's page reloads itself once the request is complete, which would interrupt her next navigation.
+  await expect(page.locator(`#live[data-shown*='"complete":false']`)).toHaveCount(0);
   await vault.open();
   await vault.expectLocked();
 });
