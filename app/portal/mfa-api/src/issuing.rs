@@ -18,7 +18,7 @@ use postern_identity::audit::{Action, Actor, ActorKind};
 use postern_identity::email::{self, Envelope};
 
 use super::error::{MfaApiRefusal, Result};
-use super::ownership::{Requester, key_event};
+use super::ownership::{Requester, key_event, session_actor};
 use super::secrets::verifier;
 use super::service::{MfaApi, revoke_other_secrets};
 use super::tables;
@@ -167,7 +167,8 @@ impl MfaApi {
     /// - `AlreadyActivated` if the key already has a secret.
     /// - `AccountDisabled` or `TooManyApiKeys` if the owner cannot have a new key.
     pub async fn activate(&self, network: Network, address: &str, key: &str) -> Result<ApiSecret> {
-        Ok(self.create_secret(network, &address.parse().map_err(Refusal::from)?, key, false).await?.secret)
+        let owner = address.parse().map_err(Refusal::from)?;
+        Ok(self.create_secret(network, &owner, key, &Actor::ANONYMOUS, false).await?.secret)
     }
 
     /// Issues an API secret for display on the web page, and activates the API key if necessary.
@@ -178,8 +179,14 @@ impl MfaApi {
     /// # Errors
     ///
     /// Same as [`activate`](Self::activate). `AlreadyActivated` means that no further secret can be issued.
-    pub async fn show_secret(&self, network: Network, owner: &EmailAddress, key: &str) -> Result<ShownSecret> {
-        self.create_secret(network, owner, key, true).await
+    pub async fn show_secret(
+        &self,
+        network: Network,
+        owner: &EmailAddress,
+        key: &str,
+        actor: &Actor,
+    ) -> Result<ShownSecret> {
+        self.create_secret(network, owner, key, actor, true).await
     }
 
     /// Issues a secret for an API key that belongs to the session's verified email address.
@@ -192,7 +199,7 @@ impl MfaApi {
             self.identity.policy.authorize(OwnerAction::Manage, context, state.user(), state.now)?;
         }
 
-        self.show_secret(context.network, &owner, key).await
+        self.show_secret(context.network, &owner, key, &session_actor(&state)).await
     }
 
     async fn create_secret(
@@ -200,6 +207,7 @@ impl MfaApi {
         network: Network,
         owner: &EmailAddress,
         key: &str,
+        actor: &Actor,
         is_from_ui: bool,
     ) -> Result<ShownSecret> {
         let slot = self.slot(key);
@@ -221,7 +229,7 @@ impl MfaApi {
 
                 let requester = api_key.activated.is_none().then_some(Requester::Anonymous(network));
                 let secret = self.add_secret(&mut api_key, is_from_ui);
-                self.stage_activation(tx, api_key.clone(), &Actor::ANONYMOUS, network, requester).await?;
+                self.stage_activation(tx, api_key.clone(), actor, network, requester).await?;
                 Ok((api_key, secret))
             })
             .await?;

@@ -9,8 +9,9 @@ use postern_core::model::{
 };
 use postern_core::rules::limits::MAX_API_KEYS;
 use postern_identity::accounts::{UserEdit, address_of};
-use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
+use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use postern_identity::email::{self, AccountChange};
+use postern_identity::sessions::SessionState;
 use postern_identity::{ApiKeys, HandOver, IdentityServices, Suspension, i18n};
 
 use super::error::{MfaApiRefusal, Result};
@@ -325,6 +326,11 @@ impl Ownership {
             tx.put(&list, &keys, None)
         }
     }
+}
+
+/// Returns the actor for the audit log: the account that is signed in, or an anonymous actor for a visitor.
+pub(super) fn session_actor(state: &SessionState) -> Actor {
+    state.account().map_or(Actor::ANONYMOUS, |_| Actor::account(ActorKind::Session, state.session.user, state.user()))
 }
 
 /// Builds an audit event that identifies the API key by its first eight characters and its owner's address.

@@ -29,7 +29,7 @@ use postern_identity::email::ApiKeyAlert;
 use strum::IntoEnumIterator as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
-use super::ownership::{key_event, next_issuer};
+use super::ownership::{key_event, next_issuer, session_actor};
 use super::records::{ApiKeySlot, AuthenticatedKey, delete_all, ensure_not_target, is_stopped};
 use super::service::{ApiCredentials, MfaApi};
 use super::tables::{UserKind, credential_index};
@@ -281,7 +281,11 @@ async fn authorize(
     target: &mut ApiKeyRecord,
 ) -> Result<Actor> {
     if !is_stopped(source, tx.now) {
-        return Ok(if let Initiator::Admin(actor) = initiator { actor.clone() } else { Actor::ANONYMOUS });
+        return Ok(match initiator {
+            Initiator::Anonymous(_) => Actor::ANONYMOUS,
+            Initiator::Session(context) => session_actor(&mfa_api.identity.sessions.load_state(context).await?),
+            Initiator::Admin(actor) => actor.clone(),
+        });
     }
 
     let owner = mfa_api.identity.repository.address_owner(tx, &source.address).await?;

@@ -20,7 +20,7 @@ use strum::IntoEnumIterator as _;
 use subtle::ConstantTimeEq as _;
 
 use super::error::{MfaApiRefusal, Result, UseCaseError};
-use super::ownership::{Ownership, key_event, next_issuer};
+use super::ownership::{Ownership, key_event, next_issuer, session_actor};
 use super::records::{ApiKeySlot, AuthenticatedKey, Link, delete_all, ensure_not_target, is_stopped};
 use super::secrets::{DerivedKeys, verifier};
 use super::tables::{self, UserKind, credential_index};
@@ -270,10 +270,7 @@ impl MfaApi {
         let state = self.identity.sessions.load_state(context).await?;
         let owner = self.owner(&state).await?;
         self.check_may_disable(context, &state)?;
-        let actor = match state.account() {
-            Some(_) => Actor::account(ActorKind::Session, context.session.user, state.user()),
-            None => Actor::ANONYMOUS,
-        };
+        let actor = session_actor(&state);
         self.disable(self.ownership.find_owned(&owner, id).await?.key.as_str(), &actor, context.network).await
     }
 
@@ -324,12 +321,10 @@ impl MfaApi {
     ///
     /// - `InvalidCredentials`, or `TooManyRefusals` after repeated failures.
     /// - `HandedOver` if the key has changed owner. The caller could be the former owner, who still knows the secret.
-    pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Result<()> {
+    pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str, actor: &Actor) -> Result<()> {
         match self.verify_enabled(network, ApiCredentials { key, secret }).await? {
             Some((authenticated, _)) if authenticated.api_key.is_handed_over => Err(MfaApiRefusal::HandedOver.into()),
-            Some((authenticated, _)) => {
-                self.disable(authenticated.api_key.key.as_str(), &Actor::ANONYMOUS, network).await
-            }
+            Some((authenticated, _)) => self.disable(authenticated.api_key.key.as_str(), actor, network).await,
             None => self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await,
         }
     }

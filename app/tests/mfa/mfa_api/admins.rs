@@ -195,7 +195,8 @@ async fn former_owner_cannot_disable_an_api_key_despite_knowing_its_secret() {
     let (app, shop) = portal_with_key().await;
     hand_to_bob(&shop).await;
 
-    let refusal = app.portal.mfa_api.disable_by_secret(network(1), &shop.key, &shop.secret).await.refusal();
+    let refusal =
+        app.portal.mfa_api.disable_by_secret(network(1), &shop.key, &shop.secret, &Actor::ANONYMOUS).await.refusal();
 
     assert_eq!(refusal, MfaApiRefusal::HandedOver);
     assert!(shop.authenticate().await.is_ok());

@@ -42,10 +42,10 @@ async fn if_an_api_key_was_issued_several_secrets_only_the_first_one_used_stays_
     let owner = ADA.parse().expect("an address");
     let mut secrets = Vec::new();
     for _ in 0..5 {
-        secrets.push(app.portal.mfa_api.show_secret(network(1), &owner, &key).await.done());
+        secrets.push(app.portal.mfa_api.show_secret(network(1), &owner, &key, &Actor::ANONYMOUS).await.done());
     }
 
-    let sixth = app.portal.mfa_api.show_secret(network(1), &owner, &key).await;
+    let sixth = app.portal.mfa_api.show_secret(network(1), &owner, &key, &Actor::ANONYMOUS).await;
     assert_eq!(sixth.refusal(), MfaApiRefusal::AlreadyActivated);
 
     let texts: Vec<_> = secrets.iter().map(|shown| shown.secret.to_text()).collect();
@@ -68,7 +68,7 @@ async fn web_page_issues_no_second_secret_for_a_key_that_was_activated_through_t
     let key = app.emailed_api_key(ADA).await;
     let owner = ADA.parse().expect("an address");
     app.portal.mfa_api.activate(network(1), ADA, &key).await.done();
-    let shown = app.portal.mfa_api.show_secret(network(1), &owner, &key).await;
+    let shown = app.portal.mfa_api.show_secret(network(1), &owner, &key, &Actor::ANONYMOUS).await;
     assert_eq!(shown.refusal(), MfaApiRefusal::AlreadyActivated);
 }
 

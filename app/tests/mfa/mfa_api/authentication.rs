@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use postern_identity::audit::Actor;
 use postern_mfa_api::MfaApiRefusal;
 
 use crate::harness::{ResultExt, TestApp, network};
@@ -38,10 +39,22 @@ async fn all_invalid_credentials_return_same_error() {
 #[tokio::test]
 async fn disabled_api_key_is_rejected_like_unknown_api_key() {
     let service = TestApiKey::start().await;
-    service.app.portal.mfa_api.disable_by_secret(network(1), &service.key, &service.secret).await.done();
+    service
+        .app
+        .portal
+        .mfa_api
+        .disable_by_secret(network(1), &service.key, &service.secret, &Actor::ANONYMOUS)
+        .await
+        .done();
     assert_eq!(service.authenticate().await.map(drop).refusal(), MfaApiRefusal::InvalidCredentials);
     assert_eq!(
-        service.app.portal.mfa_api.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
+        service
+            .app
+            .portal
+            .mfa_api
+            .disable_by_secret(network(1), &service.key, &service.secret, &Actor::ANONYMOUS)
+            .await
+            .refusal(),
         MfaApiRefusal::InvalidCredentials
     );
 }

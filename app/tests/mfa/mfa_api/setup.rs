@@ -140,7 +140,7 @@ impl TestApiKey {
     }
 
     pub async fn disable(&self) {
-        self.app.portal.mfa_api.disable_by_secret(network(1), &self.key, &self.secret).await.done();
+        self.app.portal.mfa_api.disable_by_secret(network(1), &self.key, &self.secret, &Actor::ANONYMOUS).await.done();
     }
 
     /// Returns the API key's counts of TOTP users, security key users and failures.

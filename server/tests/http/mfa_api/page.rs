@@ -1,8 +1,10 @@
 //! `/api-keys` without JavaScript: visitors and accounts create, request, activate, list and disable API keys.
 
+use postern_core::port::Order;
+use postern_identity::audit::{Action, ActorKind, AuditFilter};
 use reqwest::Method;
 use testkit::account::{ADA, GRACE, Owner, codes_sent_to, emailed_link, pass_totp_step, signed_in, wait_for_code};
-use testkit::app::TestApp;
+use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::visit::visitor;
@@ -415,6 +417,28 @@ on_each_store! {
         browser.submit(&page, forms::DISABLE, &[]).await.page(200, "MFA API keys");
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
+}
+
+#[tokio::test]
+async fn audit_log_names_the_signed_in_account_that_activates_rotates_or_disables_a_key() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let (old_key, old_secret) = create_key(&mut browser).await;
+    let (key, _) = create_key(&mut browser).await;
+
+    let secret = browser.post_form(forms::ACTIVATE, &[("key", &key)]).await.texts("#api-secret").concat();
+    let fields = [("old_key", &*old_key), ("old_secret", &*old_secret), ("new_key", &*key), ("new_secret", &*secret)];
+    browser.post_form(forms::ROTATE, &fields).await.page(200, "Your key was rotated");
+    browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
+
+    let audit = &app.services().audit;
+    audit.chain_pending().await.expect("a store");
+    let events = audit.page(&AuditFilter::default(), Order::Ascending, None, 100).await.expect("a store").items;
+    let actors = |action| events.iter().filter(|it| it.action == action).map(|it| it.actor.kind).collect::<Vec<_>>();
+    assert_eq!(
+        [Action::ApiKeyActivated, Action::ApiKeyRotated, Action::ApiKeyDisabled].map(actors),
+        [3, 1, 1].map(|count| vec![ActorKind::Session; count])
+    );
 }
 
 /// Returns a visitor who has verified [`ADA`] on `/email-code`, without signing in.

@@ -17,6 +17,7 @@ use super::shared::{
     summarize,
 };
 use crate::error::{MfaApiRefusal, UseCaseError};
+use crate::ownership::session_actor;
 use crate::paths;
 use crate::service::MfaApi;
 
@@ -181,7 +182,8 @@ async fn load_disable_by_secret_page(visitor: Visitor) -> UiResult {
 async fn disable_by_secret(key: Text, secret: SecretText) -> UiResult {
     let visitor: Visitor = extract().await?;
     let mfa_api = DisableBySecret::state();
-    mfa_api.disable_by_secret(visitor.context.network, key.required()?, secret.required()?).await?;
+    let actor = session_actor(&*visitor.state().await?);
+    mfa_api.disable_by_secret(visitor.context.network, key.required()?, secret.required()?, &actor).await?;
     Ok(KeyOutcome::Disabled.reply())
 }
 

@@ -104,7 +104,7 @@ impl Class {
             action if is_by_owner && is_self_service(action) => Self::SelfService,
             // Events about an API key have no subject, because they name the key's owner by address. To tell the
             // owner's events from an admin's, look at the level: only an admin's event has a level.
-            Action::ApiKeyActivated | Action::ApiKeyDisabled | Action::ApiKeyResumed
+            Action::ApiKeyActivated | Action::ApiKeyDisabled | Action::ApiKeyResumed | Action::ApiKeyRotated
                 if event.actor.kind == ActorKind::Session && event.level.is_none() =>
             {
                 Self::SelfService
@@ -429,6 +429,7 @@ mod tests {
 
         assert_eq!(class(Action::ApiKeyActivated, None), Class::SelfService);
         assert_eq!(class(Action::ApiKeyResumed, None), Class::SelfService);
+        assert_eq!(class(Action::ApiKeyRotated, None), Class::SelfService);
         assert_eq!(class(Action::ApiKeyResumed, Some(3)), Class::Changes);
     }
 
