@@ -441,6 +441,20 @@ async fn audit_log_names_the_signed_in_account_that_activates_rotates_or_disable
     );
 }
 
+#[tokio::test]
+async fn error_is_gone_after_a_later_attempt_has_responded_with_a_page() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = verified_visitor(&app, ADA).await;
+    let key = request_key(&app, &mut browser, ADA).await;
+    let page = browser.open("/api-keys").await;
+    let page = browser.submit(&page, forms::ACTIVATE, &[("key", "ab")]).await;
+    assert!(page.flash_message().is_some());
+
+    browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await.page(200, "Your new API key");
+
+    assert_eq!(browser.open("/api-keys").await.flash_message(), None);
+}
+
 /// Returns a visitor who has verified [`ADA`] on `/email-code`, without signing in.
 async fn verified_in_walkthrough(app: &TestApp) -> Browser {
     use testkit::visit::forms::{CHECK, SEND};

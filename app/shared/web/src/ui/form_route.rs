@@ -269,9 +269,13 @@ impl FormOptions {
 
         // If the form succeeds without a message, clear the flash message, so that its page does not still show the
         // error of an earlier attempt.
-        if matches!(response.extensions().get(), Some(NextPage { page, flash: None }) if *page == options.page) {
-            metrics::best_effort("message", visitor.clear_flash().await);
-        }
+        let cleared = match response.extensions().get() {
+            Some(NextPage { flash: Some(_), .. }) => Ok(()),
+            Some(NextPage { page, .. }) if *page == options.page => visitor.clear_flash().await,
+            _ if response.status() < StatusCode::BAD_REQUEST => visitor.clear_error(options.page).await,
+            _ => Ok(()),
+        };
+        metrics::best_effort("message", cleared);
         Ok(response)
     }
 }

@@ -191,6 +191,18 @@ impl Visitor {
         self.site.notes.delete_deferred(&self.context, FLASH_KEY).await
     }
 
+    /// Deletes the error and the values that an earlier form has left for `page`. A success is kept, because the current
+    /// form may just have stored it.
+    pub(super) async fn clear_error(&self, page: Page) -> Result<(), InternalError> {
+        if NonceCookie::FLASH.read(self.site.is_https()).is_none() {
+            return Ok(());
+        }
+        match self.site.notes.get::<(Page, FlashMessage)>(&self.context, FLASH_KEY).await? {
+            Some((target, message)) if target == page && !message.is_success() => self.clear_flash().await,
+            _ => Ok(()),
+        }
+    }
+
     /// Returns whether the browser still has sign-ins from before its current session. For example, its previous
     /// session may have timed out while the applications that it opened are still signed in.
     ///
