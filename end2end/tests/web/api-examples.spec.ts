@@ -79,8 +79,6 @@ for (const [language, { program, args, prelude }] of Object.entries(RUNNERS)) {
       .paths;
     for (const { operationId, responses, security } of Object.values(paths).flatMap((item) => Object.values(item))) {
       const schemes = security.flatMap(Object.keys);
-      // The curl examples keep their session cookie in a file, so start a session first, as a reader would.
-      if (language === "curl" && schemes.includes("session")) run("showSession");
       const output = run(operationId);
 
       expect.soft(Object.keys(responses), `${operationId}: ${output}`).toContain(output.slice(0, 3));
@@ -89,3 +87,17 @@ for (const [language, { program, args, prelude }] of Object.entries(RUNNERS)) {
     }
   });
 }
+
+test("a curl example starts a session only if cookies.txt has no valid one", async ({ page, portal }, info) => {
+  await page.goto("/api/docs/authenticator-app");
+  const run = async (id: string) => {
+    const input = RUNNERS.curl.prelude + (await page.locator(`#${id}-request`).textContent());
+    return spawnSync("bash", ["-s"], { input, cwd: info.outputPath(), encoding: "utf8" }).stdout;
+  };
+
+  expect(await run("beginTotp")).toMatch(/^201/);
+  expect(await run("verifyTotp")).toBe('200 {"status":false}');
+
+  portal.clock.advance(2 * 24 * 60 * 60);
+  expect(await run("beginTotp")).toMatch(/^201/);
+});

@@ -1,6 +1,6 @@
 //! Writes an example as a `curl` command for a POSIX shell.
 
-use super::{HeaderValue, Request};
+use super::{HeaderValue, Request, SESSION};
 
 pub(super) fn write(request: &Request<'_>) -> String {
     let Request { method, origin, target, headers, demo_cookie, has_session, body } = request;
@@ -17,7 +17,17 @@ pub(super) fn write(request: &Request<'_>) -> String {
     }));
     lines.extend(body.map(|body| format!("-d {}", quote(&format!("{body:#}").replace('\n', "\n  ")))));
 
-    lines.join(" \\\n  ")
+    let command = lines.join(" \\\n  ");
+    if request.needs_new_session() { start_session(request) + &command } else { command }
+}
+
+/// Returns the commands that start a session, unless the cookie jar has one that is still valid. Keeping that session
+/// lets one example follow another. The second command sends no session cookie, because the portal refuses to start a
+/// session for a request with the cookie of one that has ended.
+fn start_session(request: &Request<'_>) -> String {
+    let demo = request.demo_cookie.as_ref().map(|cookie| format!(" -b {cookie}")).unwrap_or_default();
+    let curl = format!("curl -sf {}{SESSION}{demo}", request.origin);
+    format!("{curl} \\\n  -b cookies.txt -c cookies.txt > /dev/null ||\n{curl} \\\n  -c cookies.txt > /dev/null\n\n")
 }
 
 fn quote(word: &str) -> String {
