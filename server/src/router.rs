@@ -158,7 +158,10 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         // The API reference is added last, because the OpenAPI document covers all routes. Compressing it does not
         // enable a BREACH attack: only a demo's examples contain a secret, and those pages do not reflect any text from
         // the request.
-        .merge(reference::routes(openapi).layer(CompressionLayer::new().quality(CompressionLevel::Fastest)))
+        .merge(
+            reference::routes(openapi, services.mfa_api.ownership.clone())
+                .layer(CompressionLayer::new().quality(CompressionLevel::Fastest)),
+        )
         .fallback(redirects::redirect)
         .with_state(site.clone());
 

@@ -4,7 +4,7 @@ use axum::response::Html;
 use leptos::prelude::*;
 
 use super::contents::{Area, Contents, ERRORS, OPENAPI, SEARCH};
-use super::example::Language;
+use super::language::Language;
 use super::markup::paragraphs;
 use crate::ui::components::{Icon, IconName};
 use crate::ui::path::API_REFERENCE;
@@ -26,6 +26,12 @@ pub(super) struct Frame<'a> {
     pub query: &'a str,
 }
 
+/// Renders the hidden field with which a search passes on the reader's language.
+fn language_field(language: Language) -> Option<AnyView> {
+    let name = (language != Language::default()).then(|| language.name().to_lowercase())?;
+    Some(view! { <input type="hidden" name="language" value=name /> }.into_any())
+}
+
 impl Frame<'_> {
     pub fn render(&self, site: &Site, contents: &Contents, content: impl FnOnce() -> AnyView) -> Html<String> {
         // The navigation is rendered twice: expanded for wide screens, and inside a menu for narrow screens.
@@ -43,6 +49,7 @@ impl Frame<'_> {
                                 placeholder="Search the API"
                                 aria-label="Search the API"
                             />
+                            {language_field(self.language)}
                         </form>
                         {self.navigation(contents)}
                         <details><summary>"Contents"</summary>{self.navigation(contents)}</details>

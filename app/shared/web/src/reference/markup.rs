@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use serde_json::Value;
 
 use super::contents::{ERRORS, Operation, problem_id};
+use super::language::Language;
 use super::schema::Member;
 use crate::api::problem_kind::Kind;
 use crate::ui::components::inline_code;
@@ -32,9 +33,9 @@ fn member(member: Member) -> AnyView {
 }
 
 /// Renders problem types as links to their descriptions.
-pub(super) fn problem_links(problems: &[Kind]) -> AnyView {
+pub(super) fn problem_links(problems: &[Kind], language: Language) -> AnyView {
     let rows = problems.iter().map(|kind| {
-        let href = format!("{ERRORS}#{}", problem_id(kind));
+        let href = language.link(&format!("{ERRORS}#{}", problem_id(kind)));
         view! { <li><b>{kind.status.as_u16()}</b>" "<a href=href><code>{kind.urn()}</code></a>" "{kind.title}</li> }
     });
     view! { <ul class="problems">{rows.collect_view()}</ul> }.into_any()

@@ -6,6 +6,7 @@ mod demo_key;
 mod example;
 mod first_calls;
 mod frame;
+mod language;
 mod markup;
 mod operation;
 mod pages;
@@ -22,15 +23,17 @@ use axum::body::Bytes;
 use axum::extract::{FromRequestParts, Query};
 use axum::response::Html;
 use axum::routing::get;
-use http::header;
 use http::request::Parts;
+use http::{Uri, header};
 use leptos::prelude::IntoAny as _;
+use postern_identity::ApiKeys;
 
 use self::contents::{Contents, ERRORS, OPENAPI, SEARCH};
 pub use self::demo_key::DemoKey;
-use self::example::{Language, Reader};
+use self::example::Reader;
 pub use self::first_calls::FirstCalls;
 use self::frame::Frame;
+use self::language::Language;
 use crate::api::Description;
 use crate::api::prelude::*;
 use crate::session::DemoToken;
@@ -58,7 +61,7 @@ fn lazy<T>(build: impl FnOnce() -> T + Send + 'static) -> Lazy<T> {
 }
 
 /// Returns the API reference routes. Call after registering all other routers with `description`.
-pub fn routes(mut description: Description) -> Router<Site> {
+pub fn routes(mut description: Description, api_keys: Arc<dyn ApiKeys>) -> Router<Site> {
     let router: Router<Site> = description.register(ApiRouter::tagged(TAG, routes!(openapi)));
     let tags = description.tags();
     let paths = description.paths().to_vec();
@@ -74,22 +77,25 @@ pub fn routes(mut description: Description) -> Router<Site> {
         .route(ERRORS, get(show_errors))
         .route(SEARCH, get(show_results))
         .route(&format!("{API_REFERENCE}/{{area}}"), get(show_area))
-        .layer(Extension(contents))
+        .layer((Extension(contents), Extension(api_keys)))
 }
 
 impl FromRequestParts<Site> for Reader {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, site: &Site) -> Result<Self, Infallible> {
-        let mut query = url::form_urlencoded::parse(parts.uri.query().unwrap_or_default().as_bytes());
-        let language = query.find(|(name, _)| name == "language").and_then(|(_, name)| Language::from_name(&name));
+        let key = DemoKey::read(&parts.headers, site.is_https()).filter(|_| site.demo);
+        let demo_key = match key.zip(parts.extensions.get::<Arc<dyn ApiKeys>>()) {
+            Some((key, api_keys)) if key.is_active(site, &**api_keys).await => Some(key),
+            _ => None,
+        };
 
         Ok(Self {
             origin: site.origin(),
-            language: language.unwrap_or_default(),
+            language: Language::from_uri(&parts.uri),
             is_demo: site.demo,
             demo_token: parts.extensions.get::<DemoToken>().cloned(),
-            demo_key: DemoKey::read(&parts.headers, site.is_https()).filter(|_| site.demo),
+            demo_key,
         })
     }
 }
@@ -105,9 +111,13 @@ async fn show_overview(
     frame.render(&site, &contents, || pages::overview(&contents, &reader))
 }
 
-async fn show_errors(State(site): State<Site>, Extension(contents): Extension<Lazy<Contents>>) -> Html<String> {
+async fn show_errors(
+    State(site): State<Site>,
+    Extension(contents): Extension<Lazy<Contents>>,
+    uri: Uri,
+) -> Html<String> {
     let lede = "Errors are problem documents (RFC 9457). Their `type` is one of these, and never changes.";
-    let frame = Frame { here: ERRORS, title: "Errors", lede, ..Frame::default() };
+    let frame = Frame { here: ERRORS, title: "Errors", lede, language: Language::from_uri(&uri), ..Frame::default() };
     frame.render(&site, &contents, || pages::errors(&contents))
 }
 
@@ -121,9 +131,11 @@ async fn show_results(
     State(site): State<Site>,
     Extension(contents): Extension<Lazy<Contents>>,
     Query(Search { query }): Query<Search>,
+    uri: Uri,
 ) -> Html<String> {
-    let frame = Frame { title: "Search results", query: &query, ..Frame::default() };
-    frame.render(&site, &contents, || search::results(&contents, &query))
+    let language = Language::from_uri(&uri);
+    let frame = Frame { title: "Search results", language, query: &query, ..Frame::default() };
+    frame.render(&site, &contents, || search::results(&contents, &query, language))
 }
 
 async fn show_area(
@@ -134,7 +146,7 @@ async fn show_area(
 ) -> (StatusCode, Html<String>) {
     let Some(area) = contents.areas.iter().find(|area| area.slug == slug) else {
         let lede = "The API of this portal has no such area. Choose one from the contents, or search.";
-        let frame = Frame { title: "Page not found", lede, ..Frame::default() };
+        let frame = Frame { title: "Page not found", lede, language: reader.language, ..Frame::default() };
         return (StatusCode::NOT_FOUND, frame.render(&site, &contents, || ().into_any()));
     };
 

@@ -5,7 +5,8 @@ use leptos::prelude::*;
 use serde_json::Value;
 
 use super::contents::Operation;
-use super::example::{Language, Reader};
+use super::example::Reader;
+use super::language::Language;
 use super::markup::{endpoint, json, members, paragraphs, problem_links};
 use super::schema::{Document, Member, credential_name, entries, requires_authentication, text};
 use super::trial;
@@ -34,7 +35,8 @@ pub(super) fn section(
     let body = schema.map(|schema| {
         view! { <h3>"Body"</h3>{paragraphs(&text(&request["description"]))}{fields(document.members(schema))} }
     });
-    let errors = (!notable_problems.is_empty()).then(|| view! { <h3>"Errors"</h3>{problem_links(notable_problems)} });
+    let errors = (!notable_problems.is_empty())
+        .then(|| view! { <h3>"Errors"</h3>{problem_links(notable_problems, reader.language)} });
 
     let (responses, response_examples): (Vec<_>, Vec<_>) = entries(&definition["responses"])
         .filter(|(_, response)| problem_codes(document.resolve(response)).next().is_none())
@@ -42,7 +44,7 @@ pub(super) fn section(
             (response_fields(document, status, response), response_example(document, status, response))
         })
         .unzip();
-    let all_errors = problem_links(&operation.problems);
+    let all_errors = problem_links(&operation.problems, reader.language);
 
     view! {
         <section class="operation" id=operation.id.clone()>

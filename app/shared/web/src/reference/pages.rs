@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use leptos::prelude::*;
 
 use super::contents::{Area, Contents, ERRORS, problem_id};
-use super::example::{Language, Reader};
+use super::example::Reader;
+use super::language::Language;
 use super::markup::{members, paragraphs};
 use super::schema::{Member, credential_name, entries, text};
 use super::{operation, quick_start};
@@ -26,7 +27,7 @@ pub(super) fn overview(contents: &Contents, reader: &Reader) -> AnyView {
             <div>
                 <h2>"Requests and responses"</h2>
                 {paragraphs(&text(&document["info"]["description"]))}
-                <p><a id="errors" href=ERRORS>"All errors"</a></p>
+                <p><a id="errors" href=reader.language.link(ERRORS)>"All errors"</a></p>
             </div>
             <div><h2>"Authentication"</h2>{members(credentials.collect())}</div>
         </section>

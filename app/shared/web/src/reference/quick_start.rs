@@ -96,7 +96,9 @@ fn key_step(reader: &Reader) -> AnyView {
     };
     view! {
         <div><h3>"Get an API key"</h3><p>{text}</p></div>
-        <form method="post" action=DemoKey::ACTION><button type="submit" class=class>{label}</button></form>
+        <form method="post" action=reader.language.link(DemoKey::ACTION)>
+            <button type="submit" class=class>{label}</button>
+        </form>
     }
     .into_any()
 }

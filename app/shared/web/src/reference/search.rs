@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::contents::{Area, Contents, Operation};
+use super::language::Language;
 use super::markup::{endpoint, problem_links};
 use super::schema::text;
 
@@ -10,9 +11,10 @@ use super::schema::text;
 const MAX_WORDS: usize = 10;
 
 /// Renders the operations and the problem types that contain every word of `query`, ignoring case.
-pub(super) fn results(contents: &Contents, query: &str) -> AnyView {
+pub(super) fn results(contents: &Contents, query: &str, language: Language) -> AnyView {
     let words: Vec<_> = query.split_whitespace().take(MAX_WORDS).map(str::to_lowercase).collect();
-    let operations: Vec<_> = find_operations(contents, &words).into_iter().map(result).collect();
+    let operations: Vec<_> =
+        find_operations(contents, &words).into_iter().map(|found| result(found, language)).collect();
     let mut problems = contents.problems.clone();
     problems.retain(|kind| contains_all(&format!("{} {} {}", kind.status.as_u16(), kind.urn(), kind.title), &words));
 
@@ -23,8 +25,8 @@ pub(super) fn results(contents: &Contents, query: &str) -> AnyView {
 
     let operations = (!operations.is_empty())
         .then(|| view! { <section><h2>"Operations"</h2><ul class="matches">{operations}</ul></section> });
-    let problems =
-        (!problems.is_empty()).then(|| view! { <section><h2>"Errors"</h2>{problem_links(&problems)}</section> });
+    let problems = (!problems.is_empty())
+        .then(|| view! { <section><h2>"Errors"</h2>{problem_links(&problems, language)}</section> });
     (operations, problems).into_any()
 }
 
@@ -51,10 +53,11 @@ fn contains_all(text: &str, words: &[String]) -> bool {
     words.iter().all(|word| text.contains(word.as_str()))
 }
 
-fn result((area, operation): (&Area, &Operation)) -> AnyView {
+fn result((area, operation): (&Area, &Operation), language: Language) -> AnyView {
+    let href = language.link(&operation.url);
     view! {
         <li>
-            <p><a href=operation.url.clone()>{operation.summary.clone()}</a>" "<span class="quiet">{area.tag.name}</span></p>
+            <p><a href=href>{operation.summary.clone()}</a>" "<span class="quiet">{area.tag.name}</span></p>
             {endpoint(operation)}
         </li>
     }

@@ -12,45 +12,12 @@ use url::form_urlencoded;
 
 use super::contents::Operation;
 use super::demo_key::DemoKey;
+use super::language::Language;
 use super::schema::{Document, requires_authentication, text};
 use crate::session::DemoToken;
 
 /// The route that starts a session.
 const SESSION: &str = "/api/v1/session";
-
-/// A language in which the examples can be shown.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Language {
-    #[default]
-    Curl,
-    JavaScript,
-    Python,
-}
-
-impl Language {
-    pub const ALL: [Self; 3] = [Self::Curl, Self::JavaScript, Self::Python];
-
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Curl => "curl",
-            Self::JavaScript => "JavaScript",
-            Self::Python => "Python",
-        }
-    }
-
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|language| language.name().eq_ignore_ascii_case(name))
-    }
-
-    /// Returns the URL of a page of the reference, with the query that shows its examples in this language.
-    pub fn link(self, url: &str) -> String {
-        if self == Self::default() {
-            return url.to_owned();
-        }
-        let (path, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
-        format!("{path}?language={}{fragment}", self.name().to_lowercase())
-    }
-}
 
 /// What the examples need to know about this portal and their reader.
 pub(super) struct Reader {
@@ -156,7 +123,7 @@ impl<'a> Request<'a> {
         request
     }
 
-    /// Returns whether a program without a cookie jar has to start a session before it sends this request.
+    /// Returns whether the program has to start a session before it sends this request.
     fn needs_new_session(&self) -> bool {
         self.has_session && (self.method, self.target.as_str()) != ("GET", SESSION)
     }
