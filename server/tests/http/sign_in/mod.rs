@@ -8,5 +8,6 @@ mod invitation;
 mod passkeys;
 mod pending;
 mod races;
+mod return_to_vault;
 pub mod step_up;
 mod steps;
