@@ -167,11 +167,29 @@ fn KeepBox(names: Vec<(String, String)>, vault: VaultAccess) -> impl IntoView {
                 </select>
                 <button type="button" class="button outlined" data-press="keep">{t!("quorum-keep", "button")}</button>
             </div>
+            <KeepConfirmation />
         </section>
         <VaultMarker vault />
         <NoteTemplate when="no-name" note=NoteView::refused(Message::title_only(t!("quorum-keep", "no-name"))) />
         <NoteTemplate when="kept" note=NoteView::done(kept) />
         <ScriptFailures />
+    }
+}
+
+/// Asks whether the vault that was just unlocked is the right place for a share. `public/quorum/vault.js` shows this
+/// step, and names some of the vault's entries in it.
+#[component]
+fn KeepConfirmation() -> impl IntoView {
+    view! {
+        <div class="stack" data-keep-confirm="" hidden=true tabindex="-1">
+            <p class="unverified">{t!("quorum-keep-confirm")}</p>
+            <p>
+                <span>{t!("quorum-keep-confirm", "entries")}" "<span data-keep-entries=""></span></span>
+                <span data-keep-empty="" hidden=true>{t!("quorum-keep-confirm", "empty")}</span>
+            </p>
+            <button type="button" class="button filled" data-keep-yes="">{t!("quorum-keep-confirm", "yes")}</button>
+            <button type="button" class="button quiet" data-keep-no="">{t!("quorum-cancel")}</button>
+        </div>
     }
 }
 
