@@ -55,7 +55,7 @@ impl TestApp {
     }
 
     pub async fn list_entries(&self, hash: &str) -> Result<Vec<String>, VaultRefusal> {
-        Ok(describe(&self.vaults.list(&user(hash), network(1)).await.or_refusal()?))
+        Ok(describe(&self.vaults.list(&user(hash)).await.or_refusal()?.entries))
     }
 
     pub async fn replace_entry(

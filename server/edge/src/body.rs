@@ -143,7 +143,7 @@ impl LargeBodyLimiter {
         body: &mut RequestBody,
         handle: impl FnOnce(Request) -> F,
     ) -> Result<Response, Response> {
-        let is_large = matches!(parts.method, Method::POST | Method::DELETE);
+        let is_large = matches!(parts.method, Method::POST | Method::PATCH | Method::DELETE);
         let limit = if is_large { self.large_limit } else { self.small_limit };
 
         let mut request_permit = self.requests.permit(network);

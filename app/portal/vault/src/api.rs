@@ -2,15 +2,18 @@
 //! header is the only credential.
 
 use axum::extract::FromRequestParts;
+use axum::response::{IntoResponse, Response};
+use http::HeaderMap;
+use http::header::ETAG;
 use http::request::Parts;
 use postern_core::engine::none_if_refused;
 use postern_core::model::Network;
 use postern_web::api::prelude::*;
 
-use super::entry::{self, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, UserHash};
+use super::entry::{self, Changes, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, UserHash};
 use super::error::{Result, VaultRefusal};
-use super::problems::{self, VaultRead, VaultReplace, VaultRoute, VaultWrite};
-use super::service::Vaults;
+use super::problems::{self, VaultChange, VaultRead, VaultReplace, VaultRoute, VaultWrite};
+use super::service::{Listing, Vaults};
 
 const TAG: Tag = Tag {
     name: "Vault",
@@ -23,7 +26,7 @@ const TAG: Tag = Tag {
 
 /// Returns the JSON routes under `/api/v1/vault`, with their OpenAPI description.
 pub fn routes() -> ApiRouter<Vaults> {
-    let routes = routes!(status).merge(routes!(status_with_slash)).merge(routes!(list, add, replace, remove));
+    let routes = routes!(status).merge(routes!(status_with_slash)).merge(routes!(list, add, change, replace, remove));
     ApiRouter::tagged(TAG, ApiRouter::new().merge_with_large_bodies(routes)).problems(problems::ALL)
 }
 
@@ -101,12 +104,15 @@ async fn status_with_slash() -> Json<Status> {
 struct EntryList {
     /// All entries, in insertion order.
     totps: Vec<StoredEntry>,
+    /// A text that changes whenever the entries do.
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015")]
+    version: String,
 }
 
 /// List the entries of a vault
 ///
-/// Returns all entries, in the order in which they were added. Each IP network can make at most 600 requests an hour
-/// for vaults that do not exist.
+/// Returns all entries, in the order in which they were added. To check for changes without downloading the entries
+/// again, send the last `version` in the header `If-None-Match`, in double quotes.
 #[utoipa::path(
     get,
     path = "/api/v1/vault/totps",
@@ -115,12 +121,18 @@ struct EntryList {
     params(UserHashHeader),
     responses(
         (status = OK, description = "The entries of the vault.", body = EntryList),
+        (status = NOT_MODIFIED, description = "The vault still has the version in `If-None-Match`."),
         ErrorResponses<(ApiRoute, LargeBody, VaultRoute, VaultRead)>,
     ),
 )]
-async fn list(State(vaults): State<Vaults>, request: VaultRequest) -> ApiResult<Json<EntryList>> {
-    let entries = vaults.list(&request.user, request.network).await?;
-    Ok(Json(EntryList { totps: entries.into_iter().map(StoredEntry::from).collect() }))
+async fn list(State(vaults): State<Vaults>, request: VaultRequest, headers: HeaderMap) -> ApiResult<Response> {
+    let Listing { version, entries } = vaults.list(&request.user).await?;
+    let tag = [(ETAG, format!("\"{version}\""))];
+    // A proxy that compresses responses may mark the tag as weak, or add a suffix to it.
+    if postern_web::api::header::text(&headers, "if-none-match").contains(&version) {
+        return Ok((StatusCode::NOT_MODIFIED, tag).into_response());
+    }
+    Ok((tag, Json(EntryList { totps: entries.into_iter().map(StoredEntry::from).collect(), version })).into_response())
 }
 
 /// The vault entries to add or remove.
@@ -168,10 +180,82 @@ async fn add(
     creator: Creator,
     Json(body): Json<NewEntries>,
 ) -> ApiResult<Json<Added>> {
-    let may_create = none_if_refused(creator.check(vaults.backend.settings.features.vault).await)?.is_some();
+    let may_create = may_create(&vaults, creator).await?;
     let added = vaults.add(&request.user, request.network, parse_entries(body.totps)?, may_create).await?;
     let totps = added.entries.into_iter().map(StoredEntry::from).collect();
     Ok(Json(Added { user_created: added.user_created, totps }))
+}
+
+/// Changes to several entries of a vault.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = VaultChanges)]
+struct GivenChanges {
+    /// The version of the vault to which the changes apply. Leave it out to create a vault.
+    #[schema(example = json!(null))]
+    version: Option<String>,
+    /// The entries to replace. Each keeps its position.
+    #[serde(default)]
+    #[schema(max_items = 1000, example = json!([]))]
+    replace: Vec<PlacedEntry>,
+    /// The positions of the entries to remove, counted from 0.
+    #[serde(default)]
+    #[schema(max_items = 1000, example = json!([]))]
+    remove: Vec<u16>,
+    /// The entries to append.
+    #[serde(default)]
+    #[schema(max_items = 1000, example = json!([{ "enc_secret": "8rBiAZ5WvqVUtaDQnN9mJn", "name": "Shop" }]))]
+    add: Vec<NewEntry>,
+}
+
+/// An entry that takes the place of another.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = PlacedVaultEntry)]
+struct PlacedEntry {
+    /// The position of the entry to replace, counted from 0.
+    #[schema(maximum = 999, example = 0)]
+    position: u16,
+    /// The new entry.
+    entry: NewEntry,
+}
+
+/// The vault after the change.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ChangedVault)]
+struct Changed {
+    /// The new version, or `null` if the vault is now empty, and has therefore been deleted.
+    #[schema(required = true, example = "9f86d081884c7d659a2feaa0c55ad015")]
+    version: Option<String>,
+}
+
+/// Change several entries of a vault
+///
+/// Replaces, removes and adds entries in one atomic step, but only if the vault still has the given `version`.
+/// Otherwise the request fails with status 409, so two devices never act on a vault that the other has just changed.
+/// Positions refer to the list of that version. The limits are the same as for adding entries.
+#[utoipa::path(
+    patch,
+    path = "/api/v1/vault/totps",
+    operation_id = "changeVault",
+    security(()),
+    params(UserHashHeader),
+    request_body(content = GivenChanges, description = "The changes, up to 4.5 MiB in total."),
+    responses(
+        (status = OK, description = "The new version.", body = Changed),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, LargeBody, BoundedInput, VaultWrite, VaultChange)>,
+    ),
+)]
+async fn change(
+    State(vaults): State<Vaults>,
+    request: VaultRequest,
+    creator: Creator,
+    Json(body): Json<GivenChanges>,
+) -> ApiResult<Json<Changed>> {
+    let may_create = may_create(&vaults, creator).await?;
+    Ok(Json(Changed { version: vaults.change(&request.user, request.network, &body.parse()?, may_create).await? }))
+}
+
+async fn may_create(vaults: &Vaults, creator: Creator) -> ApiResult<bool> {
+    Ok(none_if_refused(creator.check(vaults.backend.settings.features.vault).await)?.is_some())
 }
 
 /// Replace an entry of a vault
@@ -293,9 +377,25 @@ fn parse_entries(inputs: Vec<NewEntry>) -> Result<Vec<Entry>> {
     if inputs.len() > MAX_ENTRIES {
         return Err(InvalidText::Totps.into());
     }
-    let entry =
-        |input: NewEntry| Ok(Entry { enc_secret: EncSecret::parse(input.enc_secret)?, name: parse_name(input.name)? });
-    inputs.into_iter().map(entry).collect()
+    inputs.into_iter().map(NewEntry::parse).collect()
+}
+
+impl NewEntry {
+    fn parse(self) -> Result<Entry> {
+        Ok(Entry { enc_secret: EncSecret::parse(self.enc_secret)?, name: parse_name(self.name)? })
+    }
+}
+
+impl GivenChanges {
+    fn parse(self) -> Result<Changes> {
+        if self.replace.len().max(self.remove.len()) > MAX_ENTRIES {
+            return Err(InvalidText::Totps.into());
+        }
+        let replaced = self.replace.into_iter().map(|it| Ok((it.position.into(), Some(it.entry.parse()?))));
+        let removed = self.remove.into_iter().map(|position| Ok((position.into(), None)));
+        let updates = replaced.chain(removed).collect::<Result<_>>()?;
+        Ok(Changes { version: self.version, updates, additions: parse_entries(self.add)? })
+    }
 }
 
 impl Replacement {
@@ -319,17 +419,18 @@ impl ToProblem for VaultRefusal {
                     InvalidText::Replaces => "replaces",
                     InvalidText::Totps => "totps",
                     InvalidText::Name => "name",
+                    InvalidText::Replace => "replace",
                 };
                 Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or invalid: {text}."))
             }
             Self::AccountRequired => problem_kind::ACCOUNT_REQUIRED.into(),
             Self::NoVault => Problem::from_error(problems::NO_VAULT, self),
             Self::EntryGone => Problem::from_error(problems::ENTRY_GONE, self),
+            Self::VaultChanged => Problem::from_error(problems::VAULT_CHANGED, self),
             Self::TooManyEntries => Problem::from_error(problems::TOO_MANY_ENTRIES, self),
             Self::VaultsFull => Problem::from_error(problems::VAULTS_FULL, self),
             Self::TooManyNewVaults { until } => Problem::from_error(problems::TOO_MANY_VAULTS, self).retry_at(*until),
             Self::GrowthLimitExceeded { until } => Problem::from_error(problems::VAULT_GROWTH, self).retry_at(*until),
-            Self::TooManyUnknown { until } => Problem::from_error(problems::TOO_MANY_UNKNOWN, self).retry_at(*until),
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Validated vault input types. The server treats them as opaque, length-limited strings.
 
+use std::collections::BTreeMap;
+
 use postern_core::model::Secret;
 use postern_core::model::typed_text::overrides_direction;
 use serde::{Deserialize, Serialize};
@@ -41,6 +43,9 @@ pub enum InvalidText {
     /// The `totps` array has more than [`MAX_ENTRIES`] items.
     #[error("at most {MAX_ENTRIES} entries are allowed in one request")]
     Totps,
+    /// A replacement would give two entries the same [`EncSecret`].
+    #[error("a vault cannot have the same entry twice")]
+    Replace,
 }
 
 fn is_printable(text: &str, max_len: usize) -> bool {
@@ -129,6 +134,17 @@ pub struct Replacement {
     pub enc_secret: EncSecret,
     /// The new name, or `None` to keep the current one.
     pub name: Option<Name>,
+}
+
+/// A request to change several entries of a vault in one step.
+#[derive(Clone, Debug, Default)]
+pub struct Changes {
+    /// The version of the vault to which the changes apply. `None` if the vault must not exist yet.
+    pub version: Option<String>,
+    /// The new entry for each position, counted from 0. `None` removes the entry.
+    pub updates: BTreeMap<usize, Option<Entry>>,
+    /// The entries to append.
+    pub additions: Vec<Entry>,
 }
 
 impl Entry {

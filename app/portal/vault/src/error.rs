@@ -20,6 +20,9 @@ pub enum VaultRefusal {
     /// The entry to replace does not exist, usually because another device has changed or removed it.
     #[error("the entry to replace no longer exists")]
     EntryGone,
+    /// The vault is no longer as the caller last saw it, usually because another device has changed it.
+    #[error("the vault has changed since this version")]
+    VaultChanged,
     /// The vault would have more than [`MAX_ENTRIES`] entries.
     #[error("a vault has at most {MAX_ENTRIES} entries")]
     TooManyEntries,
@@ -35,12 +38,6 @@ pub enum VaultRefusal {
     /// The client's network has added about 16 MiB to vaults within a day.
     #[error("this network has reached its daily limit of vault storage")]
     GrowthLimitExceeded {
-        /// When the rate limit allows the next request.
-        until: Timestamp,
-    },
-    /// The client's network has made 600 requests for nonexistent vaults within an hour.
-    #[error("this network has requested too many unknown vaults")]
-    TooManyUnknown {
         /// When the rate limit allows the next request.
         until: Timestamp,
     },

@@ -41,13 +41,13 @@ use postern_web::ui::path::Page;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
-pub use entry::{EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
+pub use entry::{Changes, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
 pub use error::{Result, UseCaseError, VaultRefusal};
 pub use offline::routes as offline_routes;
 #[cfg(debug_assertions)]
 pub use page::samples::samples;
 pub use repository::VaultRepository;
-pub use service::{AddOutcome, Vaults, sweep_vaults};
+pub use service::{AddOutcome, Listing, Vaults, sweep_vaults};
 
 translations!();
 

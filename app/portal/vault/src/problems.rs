@@ -6,19 +6,20 @@ use postern_web::api::{problem_kinds, refusal_sets};
 problem_kinds! {
     NO_VAULT: NOT_FOUND "no-vault" "Vault not found" "There is no vault for this user hash, or the vault is empty.";
     ENTRY_GONE: CONFLICT "entry-gone" "Entry not found" "The entry to replace does not exist.";
+    VAULT_CHANGED: CONFLICT "vault-changed" "Vault has changed"
+        "The vault no longer has this version. List its entries again, and repeat the change.";
     TOO_MANY_ENTRIES: CONFLICT "too-many-entries" "Too many entries" "A vault can have up to 1,000 entries.";
     TOO_MANY_VAULTS: TOO_MANY_REQUESTS "too-many-vaults" "Too many new vaults"
         "This network has reached its limit of 10 new vaults an hour. Try again later." retryable;
     VAULT_GROWTH: TOO_MANY_REQUESTS "vault-growth" "Vault upload limit reached"
         "This network has reached its limit of 16 MiB of new vault data a day. Try again later." retryable;
-    TOO_MANY_UNKNOWN: TOO_MANY_REQUESTS "too-many-unknown" "Too many unknown vaults"
-        "Within an hour, this network has asked 600 times for a vault that does not exist. Try again later." retryable;
     VAULTS_FULL: INSUFFICIENT_STORAGE "vaults-full" "Storage quota exceeded" "The storage for all vaults is full.";
 }
 
 refusal_sets! {
     VaultRoute: BAD_SETTING;
-    VaultRead: NO_VAULT, TOO_MANY_UNKNOWN;
-    VaultWrite: ACCOUNT_REQUIRED, TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, TOO_MANY_UNKNOWN, VAULTS_FULL;
+    VaultRead: NO_VAULT;
+    VaultWrite: ACCOUNT_REQUIRED, TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, VAULTS_FULL;
+    VaultChange: VAULT_CHANGED, ENTRY_GONE;
     VaultReplace: ENTRY_GONE, VAULT_GROWTH, VAULTS_FULL;
 }

@@ -6,11 +6,14 @@
 
 use std::collections::{HashMap, HashSet};
 
+use data_encoding::HEXLOWER;
 use postern_core::model::Timestamp;
 use postern_core::port::Entropy;
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 
-use super::entry::{EncSecret, Entry, Replacement};
+use super::entry::{Changes, EncSecret, Entry, InvalidText, Name, Replacement};
+use super::error::VaultRefusal;
 
 /// The maximum size of the entries in one record, in bytes.
 const PAGE_BYTES: usize = 64 << 10;
@@ -41,6 +44,21 @@ impl VaultRecord {
     /// Returns whether the vault has no entries. An empty vault is not stored.
     pub const fn is_empty(&self) -> bool {
         self.usage == 0
+    }
+
+    /// Returns a text that changes whenever the vault's entries do, or `None` for an empty vault. A storage page never
+    /// changes, so its ID stands in for its entries.
+    pub fn version(&self) -> Option<String> {
+        let mut hash = Sha256::new();
+        for number in &self.pages {
+            hash.update(number.to_be_bytes());
+        }
+        for Entry { enc_secret, name } in &self.entries {
+            for part in [enc_secret.expose(), "\n", name.as_ref().map_or("\0", Name::expose), "\n"] {
+                hash.update(part);
+            }
+        }
+        (!self.is_empty()).then(|| HEXLOWER.encode(&hash.finalize()[..16]))
     }
 }
 
@@ -156,6 +174,26 @@ impl Contents {
             self.0[page].number = None;
         }
         Some(replaced)
+    }
+
+    /// Replaces, removes and appends entries. Returns whether anything has changed.
+    pub fn apply(&mut self, changes: &Changes) -> Result<bool, VaultRefusal> {
+        if changes.updates.range(self.len()..).next().is_some() {
+            return Err(VaultRefusal::EntryGone);
+        }
+
+        let mut positions = 0..;
+        for page in &mut self.0 {
+            for (entry, position) in std::mem::take(&mut page.entries).into_iter().zip(&mut positions) {
+                let update = changes.updates.get(&position);
+                page.number = page.number.filter(|_| update.is_none());
+                page.entries.extend(update.cloned().unwrap_or(Some(entry)));
+            }
+        }
+        if self.positions().len() < self.len() {
+            return Err(InvalidText::Replace.into());
+        }
+        Ok(self.put(&changes.additions) || !changes.updates.is_empty())
     }
 
     /// Removes entries. Returns how many of them existed.

@@ -1,4 +1,4 @@
-//! Vault operations (list, add, replace, remove), their per-network rate limits, and the daily clean-up job.
+//! Vault operations (list, add, change, replace, remove), their per-network rate limits, and the daily clean-up job.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -6,11 +6,11 @@ use std::time::Duration;
 use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::metrics::best_effort;
 use postern_core::model::{Network, TimeBounds, Timestamp};
-use postern_core::port::{Count, Window};
+use postern_core::port::Window;
 use postern_identity::Backend;
 use postern_identity::schedule::Schedule;
 
-use super::entry::{EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
+use super::entry::{Changes, EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
 use super::error::{Result, VaultRefusal};
 use super::records::{VaultRecord, random};
 use super::repository::{Vault, VaultRepository};
@@ -21,10 +21,6 @@ const DEFAULT_MAX_BYTES: u64 = 512 << 20;
 
 /// Per-network rate limit on vault creation.
 const NEW_VAULT_LIMIT: Window = Window::new(10, Duration::from_hours(1));
-
-/// Per-network rate limit on requests for unknown vaults. Its purpose is to limit server load, since the 128-bit
-/// credentials are too long to guess anyway.
-const MISS_LIMIT: Window = Window::new(600, Duration::from_hours(1));
 
 /// The unit in which [`GROWTH_LIMIT`] counts the data added to vaults: 256 KiB. The size of each write is randomly
 /// rounded up or down to whole units, so that the count is right on average. Most small writes round to zero, and then
@@ -49,6 +45,15 @@ pub struct AddOutcome {
     /// Whether the vault was created.
     pub user_created: bool,
     /// All entries of the vault after the change, in insertion order.
+    pub entries: Vec<Entry>,
+}
+
+/// The result of [`Vaults::list`].
+#[derive(Debug)]
+pub struct Listing {
+    /// Identifies these entries in this order. It changes whenever they do.
+    pub version: String,
+    /// All entries of the vault, in insertion order.
     pub entries: Vec<Entry>,
 }
 
@@ -84,19 +89,17 @@ impl Vaults {
     ///
     /// # Errors
     ///
-    /// [`VaultRefusal::NoVault`], or [`VaultRefusal::TooManyUnknown`] once the network is rate limited.
-    pub async fn list(&self, user: &UserHash, network: Network) -> Result<Vec<Entry>> {
+    /// [`VaultRefusal::NoVault`] if the vault does not exist.
+    pub async fn list(&self, user: &UserHash) -> Result<Listing> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
         let mut tx = self.backend.begin();
-        let Some(vault) = self.repository.load(&mut tx, &keys).await? else {
-            return Err(self.unknown_vault_error(network).await?.into());
-        };
+        let mut vault = self.repository.load(&mut tx, &keys).await?.ok_or(VaultRefusal::NoVault)?;
         if self.needs_touch(&vault, tx.now) {
             // Ignore write conflicts: the concurrent write has already updated `last_used_at`.
-            let saved = none_if_refused(self.repository.save(&mut tx, &keys, &vault).await).map(drop);
+            let saved = none_if_refused(self.repository.save(&mut tx, &keys, &mut vault).await).map(drop);
             self.backend.check_last_use_write(saved)?;
         }
-        Ok(vault.contents.into_entries())
+        Ok(Listing { version: vault.version.unwrap_or_default(), entries: vault.contents.into_entries() })
     }
 
     /// Adds entries, creating the vault if needed. If an entry's ciphertext is already in the vault, only its name is
@@ -113,6 +116,42 @@ impl Vaults {
         entries: Vec<Entry>,
         may_create: bool,
     ) -> Result<AddOutcome> {
+        let vault = self.write(user, network, may_create, |vault| Ok(vault.contents.put(&entries))).await?;
+        let user_created = vault.original.is_empty() && !entries.is_empty();
+        Ok(AddOutcome { user_created, entries: vault.contents.into_entries() })
+    }
+
+    /// Makes all of `changes` or none, provided that the vault is still as the caller last saw it. Returns the vault's
+    /// new version, or `None` if it is now empty, and therefore deleted.
+    ///
+    /// # Errors
+    ///
+    /// [`VaultRefusal::VaultChanged`] if the vault has another version, [`VaultRefusal::EntryGone`] if it has no entry
+    /// at one of the positions, and the errors of [`Self::add`].
+    pub async fn change(
+        &self,
+        user: &UserHash,
+        network: Network,
+        changes: &Changes,
+        may_create: bool,
+    ) -> Result<Option<String>> {
+        let apply = |vault: &mut Vault| {
+            if vault.version != changes.version {
+                return Err(VaultRefusal::VaultChanged);
+            }
+            vault.contents.apply(changes)
+        };
+        Ok(self.write(user, network, may_create, apply).await?.version)
+    }
+
+    /// Changes a vault that may not exist yet, within the limits. `apply` returns whether it has changed anything.
+    async fn write(
+        &self,
+        user: &UserHash,
+        network: Network,
+        may_create: bool,
+        apply: impl Fn(&mut Vault) -> Result<bool, VaultRefusal>,
+    ) -> Result<Vault> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
         let mut is_counted = false;
         let mut charged = 0;
@@ -121,16 +160,14 @@ impl Vaults {
         loop {
             let found = self.repository.load(&mut tx, &keys).await?;
             let is_new = found.is_none();
-            if is_new && (entries.is_empty() || !may_create) {
-                return match self.unknown_vault_error(network).await? {
-                    VaultRefusal::NoVault if entries.is_empty() => Ok(AddOutcome { user_created: false, entries }),
-                    VaultRefusal::NoVault => Err(VaultRefusal::AccountRequired.into()),
-                    refusal => Err(refusal.into()),
-                };
-            }
-
             let mut vault = found.unwrap_or_else(|| Vault::empty(VaultRecord::NONE));
-            let has_changed = vault.contents.put(&entries);
+            let has_changed = apply(&mut vault)?;
+            if !has_changed && (is_new || !self.needs_touch(&vault, tx.now)) {
+                return Ok(vault);
+            }
+            if is_new && !may_create {
+                return Err(VaultRefusal::AccountRequired.into());
+            }
             if vault.contents.len() > MAX_ENTRIES {
                 return Err(VaultRefusal::TooManyEntries.into());
             }
@@ -141,12 +178,11 @@ impl Vaults {
             }
             self.count_growth(network, &vault, &mut charged, tx.now).await?;
 
-            let needs_write = has_changed || self.needs_touch(&vault, tx.now);
-            if !needs_write || self.repository.save(&mut tx, &keys, &vault).await?.is_done() {
+            if self.repository.save(&mut tx, &keys, &mut vault).await?.is_done() {
                 if is_new {
                     tracing::info!(target: "postern::auth", result = "made", %network, "vault");
                 }
-                return Ok(AddOutcome { user_created: is_new, entries: vault.contents.into_entries() });
+                return Ok(vault);
             }
         }
     }
@@ -165,7 +201,7 @@ impl Vaults {
             let mut vault = self.repository.load(&mut tx, &keys).await?.ok_or(VaultRefusal::EntryGone)?;
             let entry = vault.contents.replace(replacement).ok_or(VaultRefusal::EntryGone)?;
             self.count_growth(network, &vault, &mut charged, tx.now).await?;
-            if self.repository.save(&mut tx, &keys, &vault).await?.is_done() {
+            if self.repository.save(&mut tx, &keys, &mut vault).await?.is_done() {
                 return Ok(entry);
             }
         }
@@ -182,7 +218,7 @@ impl Vaults {
         loop {
             let Some(mut vault) = self.repository.load(&mut tx, &keys).await? else { return Ok(0) };
             let removed = vault.contents.remove(secrets);
-            if removed == 0 || self.repository.save(&mut tx, &keys, &vault).await?.is_done() {
+            if removed == 0 || self.repository.save(&mut tx, &keys, &mut vault).await?.is_done() {
                 return Ok(removed);
             }
         }
@@ -226,15 +262,6 @@ impl Vaults {
         let count = self.backend.count_by_network(network, "vaults-new", &NEW_VAULT_LIMIT, now).await?;
         count.or_refuse(|until| VaultRefusal::TooManyNewVaults { until })?;
         Ok(())
-    }
-
-    /// Counts a request for a vault that does not exist against the network's rate limit. Returns the error to report:
-    /// `NoVault`, or `TooManyUnknown` if the limit is exceeded.
-    async fn unknown_vault_error(&self, network: Network) -> Result<VaultRefusal, InternalError> {
-        Ok(match self.backend.count_by_network(network, "vaults-unknown", &MISS_LIMIT, self.backend.now()).await? {
-            Count::Within(_) => VaultRefusal::NoVault,
-            Count::Over(until) => VaultRefusal::TooManyUnknown { until },
-        })
     }
 
     /// Counts the bytes added to the vault against the network's daily limit. `charged` holds the bytes already

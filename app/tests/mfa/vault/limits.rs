@@ -118,23 +118,12 @@ async fn network_is_limited_to_ten_new_vaults_per_hour() {
     assert!(app.try_add_entries("user-1", 1, entries(&["a"])).await.expect("an hour later").user_created);
 }
 
+/// Every check of an open vault also asks for its `open2fa` list, which most vaults do not have.
 #[tokio::test]
-async fn lookups_of_unknown_vaults_are_limited_per_network() {
+async fn lookups_of_unknown_vaults_use_up_no_limit() {
     let app = TestApp::open().await;
-    app.add_entries("ada", &["a"]).await;
 
-    for number in 0..599 {
-        assert_eq!(app.list_entries(&format!("user-{number}")).await, Err(VaultRefusal::NoVault));
+    for _ in 0..1_000 {
+        assert_eq!(app.list_entries("nobody").await, Err(VaultRefusal::NoVault));
     }
-    // Adding an empty list counts as a lookup.
-    app.try_add_entries("nobody", 1, Vec::new()).await.expect("a valid response");
-    assert!(matches!(app.list_entries("nobody").await, Err(VaultRefusal::TooManyUnknown { .. })));
-
-    let empty_add = app.try_add_entries("nobody", 1, Vec::new()).await;
-    assert!(matches!(empty_add, Err(VaultRefusal::TooManyUnknown { .. })));
-    assert_eq!(app.list_entries("ada").await.expect("an existing vault"), ["a"]);
-    assert_eq!(app.vaults.list(&user("nobody"), network(2)).await.or_refusal(), Err(VaultRefusal::NoVault));
-
-    app.advance(HOUR);
-    assert_eq!(app.list_entries("nobody").await, Err(VaultRefusal::NoVault));
 }

@@ -97,8 +97,8 @@ async fn removing_last_entry_deletes_vault() {
 
     assert_eq!(app.list_entries("ada").await, Err(VaultRefusal::NoVault));
     assert_eq!(app.remove_entries("ada", &["a"]).await, 0);
-    // The rate limit counters for new and unknown vaults remain.
-    assert_eq!(app.store.keys(app.now()).len(), before + 2, "nothing is left of it");
+    // The rate limit counter for new vaults remains.
+    assert_eq!(app.store.keys(app.now()).len(), before + 1, "nothing is left of it");
 
     assert!(app.add_entries("ada", &["c"]).await);
     assert_eq!(app.list_entries("ada").await.expect("a list"), ["c"]);

@@ -97,7 +97,7 @@ on_each_store! {
         let added = ada.add(json!([{ "enc_secret": BLOB, "name": "Shop" }, { "enc_secret": "v2.AAAA", "name": null }])).await;
         let expected = json!([{ "enc_secret": BLOB, "name": "Shop" }, { "enc_secret": "v2.AAAA", "name": null }]);
         assert_eq!(added.expect(200), json!({ "user_created": true, "totps": expected }));
-        assert_eq!(ada.list().await.expect(200), json!({ "totps": expected }));
+        assert_eq!(ada.list().await.expect(200)["totps"], expected);
         let repeated = ada.add(json!([{ "enc_secret": BLOB, "name": "Bank" }])).await.expect(200);
         assert_eq!((&repeated["user_created"], &repeated["totps"][0]["name"]), (&json!(false), &json!("Bank")));
 
@@ -111,7 +111,7 @@ on_each_store! {
         app.restart().await;
         ada = VaultClient::new(&app, HASH);
         let expected = json!([{ "enc_secret": BLOB, "name": "Bank" }, { "enc_secret": "v2.BBBB", "name": null }]);
-        assert_eq!(ada.list().await.expect(200), json!({ "totps": expected }));
+        assert_eq!(ada.list().await.expect(200)["totps"], expected);
         let removed = ada.remove(json!([{ "enc_secret": BLOB, "name": "whatever" }, entry("never"), entry(BLOB)])).await;
         assert_eq!(removed.expect(200), json!({ "deleted": 1 }));
         assert_eq!(ada.remove(json!([entry("v2.BBBB")])).await.expect(200), json!({ "deleted": 1 }));
@@ -244,26 +244,5 @@ on_each_store! {
             assert!(!contains(text), "{text}");
         }
         assert!(contains("vault"), "the dump includes vault records");
-    }
-}
-
-mod slow {
-    use super::*;
-
-    #[tokio::test(flavor = "multi_thread")]
-    async fn unknown_vault_lookups_are_rate_limited() {
-        let app = TestApp::open(Backend::redis()).await;
-        let mut ada = VaultClient::new(&app, HASH);
-        ada.add(json!([entry("A")])).await.expect(200);
-        let mut attacker = VaultClient::new(&app, "nobody");
-
-        for _ in 0..600 {
-            assert_eq!(attacker.list().await.status, 404);
-        }
-
-        let rejected = attacker.list().await;
-        rejected.problem(429, "too-many-unknown");
-        assert_eq!(rejected.retry_after(), 3_600);
-        ada.list().await.expect(200);
     }
 }

@@ -84,7 +84,7 @@ mod slow {
         );
 
         let listed = send(&mut ada, Method::GET, String::new()).await;
-        assert!(listed.body == format!(r#"{{"totps":[{entries_json}]}}"#), "the entries are unchanged");
+        assert!(listed.body.starts_with(&format!(r#"{{"totps":[{entries_json}],"#)), "the entries are unchanged");
 
         ada.replace(&blob(500), "v2.AAAA").await.expect(200);
         let removed = send(&mut ada, Method::DELETE, format!(r#"{{"totps":[{entries_json}]}}"#)).await;

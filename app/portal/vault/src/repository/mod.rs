@@ -23,11 +23,13 @@ pub(super) struct Vault {
     pub contents: Contents,
     /// The vault's record as it was loaded, but without its entries, which are in `contents`.
     pub original: VaultRecord,
+    /// The version of the vault as it was last loaded or saved. `None` if it does not exist.
+    pub version: Option<String>,
 }
 
 impl Vault {
     pub fn empty(original: VaultRecord) -> Self {
-        Self { contents: Contents::default(), original }
+        Self { contents: Contents::default(), original, version: None }
     }
 }
 
@@ -65,14 +67,20 @@ impl VaultRepository {
             // If a storage page is missing, a concurrent write replaced it, so retry.
             if let Some(pages) = pages.into_iter().collect() {
                 tx.expect(&key, Expect::Revision(revision));
-                return Ok(Some(Vault { contents: Contents::new(&mut original, pages), original }));
+                let version = original.version();
+                return Ok(Some(Vault { contents: Contents::new(&mut original, pages), original, version }));
             }
         }
         Err(InternalError::Contended)
     }
 
     /// Commits a vault with its storage pages, or deletes it if it is empty.
-    pub(super) async fn save(&self, tx: &mut Transaction<'_>, keys: &VaultKeys, vault: &Vault) -> Result<WriteOutcome> {
+    pub(super) async fn save(
+        &self,
+        tx: &mut Transaction<'_>,
+        keys: &VaultKeys,
+        vault: &mut Vault,
+    ) -> Result<WriteOutcome> {
         let store = &*self.backend.store;
         let PageChanges { record, new, obsolete } =
             vault.contents.clone().paginate(&vault.original.pages, tx.time_bounds().latest, &*self.backend.entropy);
@@ -95,6 +103,9 @@ impl VaultRepository {
         }
 
         let outcome = tx.commit().await?;
+        if outcome.is_done() {
+            vault.version = record.version();
+        }
         let unused = if outcome.is_done() { vault.original.usage.saturating_sub(record.usage) } else { growth };
         // Give back the storage quota that is no longer needed. If this fails, the daily recount corrects the total.
         let _ = self.quota.release(store, unused).await;
@@ -154,7 +165,7 @@ impl VaultRepository {
         let mut tx = Transaction::new(&self.backend.records, now);
         let found = tx.get(&keys.vault()).await?;
         let Some(original) = found.filter(|record| record.last_used_at <= idle_cutoff) else { return Ok(false) };
-        let outcome = none_if_refused(self.save(&mut tx, keys, &Vault::empty(original)).await)?;
+        let outcome = none_if_refused(self.save(&mut tx, keys, &mut Vault::empty(original)).await)?;
         Ok(outcome.is_some_and(|outcome| outcome.is_done()))
     }
 
