@@ -10,6 +10,9 @@
 const worker = /** @type {any} */ (self);
 const { version, page, markup, files } = worker.stored;
 
+/** How long to wait for the portal before serving the cached HTML. A connection that stalls is a way to be offline. */
+const PATIENCE_MS = 4000;
+
 async function install() {
   const cache = await caches.open(version);
   await cache.addAll(files);
@@ -21,15 +24,17 @@ async function removeOldVersions() {
 }
 
 /**
- * Fetches HTML from the portal, and falls back to the cached copy if the portal is unreachable or fails. The portal is
- * asked first because the HTML depends on the language and the session.
+ * Fetches HTML from the portal, and falls back to the cached copy if the portal is unreachable, slow or fails. The
+ * portal is asked first because the HTML depends on the language and the session.
  * @param {Request} request
  * @param {string} cached
  */
 async function open(request, cached) {
-  const response = await fetch(request).catch(() => null);
+  const fetching = fetch(request).catch(() => null);
+  /** @type {Response | null | undefined} */
+  const response = await Promise.race([fetching, new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
   if (response && response.status < 500) return response;
-  return (await caches.match(cached)) ?? response ?? Response.error();
+  return (await caches.match(cached)) ?? (await fetching) ?? Response.error();
 }
 
 /**

@@ -20,6 +20,8 @@ export interface EntryInput {
 
 export class VaultPage extends BasePage {
   readonly message: Locator;
+  /** The notices that stay while the page shows a copy, or entries that the server lacks. */
+  readonly notices: Locator;
   readonly rows: Locator;
   readonly trashRows: Locator;
   readonly dialog: Locator;
@@ -33,6 +35,7 @@ export class VaultPage extends BasePage {
   constructor(page: Page, monitor: Monitor) {
     super(page, monitor, "/vault");
     this.message = page.locator("[data-says] .note:visible");
+    this.notices = page.locator(".vault-notices");
     this.rows = page.locator("li.vault-row:visible");
     this.trashRows = page.locator("li.vault-trashed:visible");
     this.dialog = page.getByRole("dialog");
@@ -173,6 +176,11 @@ export class VaultPage extends BasePage {
     await expect(this.page.locator("[data-announcement]")).toContainText(name);
   }
 
+  /** Keeps the page from noticing other devices by itself, as if it had last checked just before they acted. */
+  async stopBackgroundChecks() {
+    await this.page.evaluate(() => Object.defineProperty(document, "hidden", { value: true, configurable: true }));
+  }
+
   async expectLocked() {
     await expect(this.page.locator(".vault-card:visible")).toBeVisible();
     await expect(this.page.locator("li.vault-row")).toHaveCount(0);
@@ -236,6 +244,21 @@ export class VaultPage extends BasePage {
     await this.clickButton("I’ve saved it");
     await this.page.locator("#new-secret").fill(secret);
     return secret;
+  }
+
+  /** Replaces the vault's secret, and returns the new one. */
+  async replaceSecret(): Promise<string> {
+    this.secret = await this.chooseNewSecret();
+    await this.clickButton("Replace secret", this.dialog);
+    await this.clickButton("Done");
+    return this.secret;
+  }
+
+  async deleteVault() {
+    await this.setting("Delete vault");
+    await this.clickButton("Delete vault", this.dialog);
+    await this.unlockAgain();
+    await this.expectStatus("Your vault was deleted.");
   }
 
   /** Opens the dialog for a new entry. */

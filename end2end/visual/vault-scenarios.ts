@@ -1,6 +1,6 @@
 // Scenarios for the vault, in all its states.
 import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
-import { everydayEntries, storeVault } from "../fixtures/vault-entries.ts";
+import { endVault, everydayEntries, loseVault, storeVault } from "../fixtures/vault-entries.ts";
 import { t } from "../pages/i18n.ts";
 import type { Scenario } from "./scenarios.ts";
 
@@ -33,6 +33,9 @@ export const vaultScenarios: Record<string, Scenario> = {
       type: "hotp",
       counter: 0,
     });
+    await vault.expectStatus("Your vault already has this setup key");
+    await checkpoint("vault-same-key");
+    await vault.clickButton("Add", vault.dialog);
     await vault.expectStatus("The house");
     await vault.add({ key: KEY.slice(0, 16), issuer: "", account: "old one", type: "totp", old: true });
     await vault.expectStatus("old one");
@@ -76,6 +79,27 @@ export const vaultScenarios: Record<string, Scenario> = {
     await vault.closeDialog();
     await vault.exportLinks();
     await checkpoint("vault-exported-text");
+  },
+
+  async "vault that another device has ended"({ vault, page }, checkpoint) {
+    const secret = await storeVault(page.request, everydayEntries());
+    await vault.open();
+    await vault.openWith(secret);
+    await vault.useOffline(true);
+    await vault.expectStatus("You can now open this vault offline.");
+    await loseVault(page.request, secret);
+    await vault.reload();
+    await vault.notices.getByRole("button").first().waitFor();
+    await checkpoint("vault-missing");
+
+    await endVault(page.request, secret);
+    await vault.reload();
+    await vault.expectStatus("This vault was deleted.");
+    await checkpoint("vault-ended");
+    await vault.clickButton("Open the copy");
+    await vault.unlockAgain();
+    await vault.expectOpen();
+    await checkpoint("vault-remnant");
   },
 
   async "vault with a passkey"(visitor, checkpoint) {

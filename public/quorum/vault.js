@@ -23,6 +23,9 @@ import { groupHashOf, read } from "./share.js";
  */
 const CHOICE_MS = 60_000;
 
+/** How many of a vault's entries are named, so that its owner can recognise it. */
+const MAX_NAMES = 5;
+
 /** @param {string} secret */
 const open = (secret) => Vault.open(secret, new Server());
 
@@ -86,7 +89,7 @@ export async function chooseShare(shares, entryId) {
     const [prefix = "", index = ""] = secret.split("$");
     const button = Object.assign(document.createElement("button"), { type: "button", className: "button outlined" });
     const number = interpolate(modal.dataset.share ?? "", { index });
-    button.textContent = [issuer || prefix, account, number].filter(Boolean).join(" · ");
+    button.textContent = [issuer, account, number, prefix].filter(Boolean).join(" · ");
     button.addEventListener("click", () => modal.close(String(position)));
     return button;
   });
@@ -123,11 +126,40 @@ export async function keepShare(line, name, onKept) {
     return onKept();
   }
 
-  const finish = () => run(() => store(vault).then(onKept));
-  // Ask before using an empty vault. It may be empty because its secret leaked and was replaced, in which case the
-  // share would not be safe there.
+  const finish = async () => (await confirmVault(vault)) && run(() => store(vault).then(onKept));
+  // Ask before using a vault that the server does not know. Its secret may have leaked and been replaced, in which case
+  // the share would not be safe there.
   if (vault.isNew) notify("emptied", {}, { name: "use-anyway", then: finish });
   else await finish();
+}
+
+/**
+ * Shows enough of a vault to recognise it, and returns whether the user wants the share in it. A passkey may open a vault
+ * whose secret other people know, and they could then use the share.
+ * @param {Vault} vault
+ */
+async function confirmVault({ entries }) {
+  const box = query(HTMLElement, "[data-keep-confirm]");
+  const names = query(HTMLElement, "[data-keep-entries]", box);
+  const all = entries.flatMap(({ item }) => item?.issuer || item?.account || []);
+  names.textContent = [...all.slice(0, MAX_NAMES), ...(all.length > MAX_NAMES ? ["…"] : [])].join(", ");
+  names.parentElement?.toggleAttribute("hidden", entries.length === 0);
+  query(HTMLElement, "[data-keep-empty]", box).hidden = entries.length > 0;
+
+  clearMessages();
+  box.hidden = false;
+  box.focus();
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer;
+  const isConfirmed = await new Promise((resolve) => {
+    query(HTMLElement, "[data-keep-yes]", box).onclick = () => resolve(true);
+    query(HTMLElement, "[data-keep-no]", box).onclick = () => resolve(false);
+    timer = setTimeout(resolve, CHOICE_MS, false);
+  });
+  clearTimeout(timer);
+  box.hidden = true;
+  names.textContent = "";
+  return isConfirmed;
 }
 
 onPress("cancel-choice", () => dialog("choose-share").close());

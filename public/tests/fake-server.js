@@ -1,6 +1,7 @@
 // An in-memory replacement for the server's vault routes, used in place of `fetch`. It behaves like
-// `/api/v1/vault/totps`: it keeps one list for each user hash, stores no entry twice, answers 409 if the entry in
-// `replaces` does not exist, and reports in `deleted` how many entries were really deleted. Tests can make it fail.
+// `/api/v1/vault/totps`: it keeps one list for each user hash, answers 304 if a list still has the version that the
+// client knows, and answers 409 to changes for any other version. Tests can make it fail.
+import { createHash } from "node:crypto";
 
 /** @typedef {{ enc_secret: string, name: string | null }} Stored */
 
@@ -30,60 +31,38 @@ export class FakeVaultServer {
     if (failure === "away") throw new TypeError("no network");
     if (typeof failure === "number")
       return respond(failure, { type: "urn:postern:odd", detail: "told so" }, { "retry-after": "7" });
-    const response = url.endsWith("/totps") ? this.#handle(method, hash, JSON.parse(body ?? "{}")) : respond(404, {});
+    const response = url.endsWith("/totps")
+      ? this.#handle(method, headers, JSON.parse(body ?? "{}"))
+      : respond(404, {});
     if (failure === "lost") throw new TypeError("the connection broke");
     return response;
   };
 
-  /** @param {string} method @param {string} hash @param {any} json */
-  #handle(method, hash, json) {
+  /** @param {string} method @param {Record<string, string>} headers @param {any} json */
+  #handle(method, { "x-user-hash": hash, "if-none-match": known }, json) {
     const list = this.lists.get(hash) ?? [];
-    switch (method) {
-      case "GET":
-        return list.length > 0 ? respond(200, { totps: list }) : respond(404, {});
-      case "POST":
-        if (list.length + json.totps.length > 1000) return respond(409, { type: "urn:postern:too-many-entries" });
-        return respond(200, {
-          user_created: list.length === 0,
-          totps: this.#set(hash, json.totps.reduce(upsert, list)),
-        });
-      case "PUT":
-        if (!list.some((item) => item.enc_secret === json.replaces)) return respond(409, {});
-        this.#set(
-          hash,
-          list.map((item) => (item.enc_secret === json.replaces ? toItem(json) : item)),
-        );
-        return respond(200, {});
-      case "DELETE": {
-        const deleted = new Set(json.totps.map((item) => item.enc_secret));
-        const left = this.#set(
-          hash,
-          list.filter((item) => !deleted.has(item.enc_secret)),
-        );
-        return respond(200, { deleted: list.length - left.length });
-      }
-      default:
-        return respond(405, {});
-    }
-  }
+    const version = versionOf(list);
+    if (method === "GET" && !version) return respond(404, { type: "urn:postern:no-vault" });
+    if (method === "GET") return known === `"${version}"` ? respond(304) : respond(200, { totps: list, version });
+    if (method !== "PATCH") return respond(405, {});
+    if (json.version !== version) return respond(409, { type: "urn:postern:vault-changed" });
 
-  /** @param {string} hash @param {Stored[]} list */
-  #set(hash, list) {
-    this.lists.set(hash, list);
-    return list;
+    const replaced = list.map((item, at) => json.replace.find(({ position }) => position === at)?.entry ?? item);
+    const changed = [...replaced.filter((_, at) => !json.remove.includes(at)), ...json.add];
+    if (changed.length > 1000) return respond(409, { type: "urn:postern:too-many-entries" });
+    this.lists.set(hash, changed);
+    return respond(200, { version: versionOf(changed) });
   }
 }
 
-/** @param {Stored[]} list @param {any} json */
-function upsert(list, json) {
-  const item = toItem(json);
-  const exists = list.some((known) => known.enc_secret === item.enc_secret);
-  return exists ? list.map((known) => (known.enc_secret === item.enc_secret ? item : known)) : [...list, item];
-}
+/** @param {Stored[]} list */
+const versionOf = (list) => (list.length > 0 ? createHash("sha256").update(JSON.stringify(list)).digest("hex") : null);
 
-/** @param {any} json @returns {Stored} */
-function toItem({ enc_secret, name = null }) {
-  return { enc_secret, name };
+/** An in-memory replacement for a browser's offline copies. */
+export class FakeCopies {
+  byVault = new Map();
+  write = async ({ uuid }, copy) => void this.byVault.set(uuid, structuredClone(copy));
+  read = async ({ uuid }) => this.byVault.get(uuid) ?? null;
 }
 
 /** @param {number} status @param {unknown} json @param {Record<string, string>} [headers] */

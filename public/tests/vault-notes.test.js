@@ -56,13 +56,13 @@ test("longest note leaves room for a pin and any counter, and a longer one is re
 
 test("second import adds notes and pins to existing entries, and a third changes nothing", async () => {
   const vault = await open();
-  await vault.add([{ ...SHOP, issuer: "Renamed" }]);
+  await vault.add([SHOP]);
 
   const second = await vault.add([ANNOTATED]);
   const third = await vault.add([ANNOTATED, SHOP]);
 
   assert.deepEqual([second.updated, third.updated], [1, 0]);
-  assert.deepEqual(otpsOf(vault), [{ ...ANNOTATED, issuer: "Renamed" }]);
+  assert.deepEqual(otpsOf(vault), [ANNOTATED]);
 });
 
 test("different notes for one key are all kept, each once", async () => {
@@ -75,45 +75,56 @@ test("different notes for one key are all kept, each once", async () => {
   assert.deepEqual(otpsOf(vault), [{ ...SHOP, note: "12345\n\n1234" }]);
 });
 
-test("import keeps the note and the counter that another device has just saved", async () => {
+test("import keeps the note that another device has just saved", async () => {
   const server = new FakeVaultServer();
   const laptop = await open(server);
   await laptop.add([TOKEN]);
   const phone = await open(server);
   await phone.press(await phone.change(phone.entries[0], { ...TOKEN, note: "typed" }));
 
-  await laptop.add([{ ...TOKEN, note: "imported" }]);
+  await laptop.add([{ ...TOKEN, counter: 1, note: "imported" }]);
 
   assert.deepEqual(otpsOf(await open(server)), [{ ...TOKEN, counter: 1, note: "typed\n\nimported" }]);
 });
 
-test("note that is too long, alone or with the existing one, is reported and left out whole", async () => {
+test("note that is too long is reported and left out whole", async () => {
   const vault = await open();
-  await vault.add([{ ...SHOP, note: "a".repeat(2000) }]);
-  const otps = [
-    { ...SHOP, note: "b".repeat(2000) },
-    { ...TOKEN, note: "名".repeat(1000), pinned: true },
-  ];
+  const otp = { ...TOKEN, note: "名".repeat(1000), pinned: true };
 
-  const { losses, accepted } = planMerge(otps, vault.entries);
+  const { losses, accepted } = planMerge([otp], vault.entries);
 
-  assert.deepEqual(
-    losses,
-    otps.map((otp) => ({ kind: "long-note", item: otp })),
-  );
-  assert.deepEqual(accepted, [SHOP, { ...TOKEN, pinned: true }]);
-  await assert.rejects(vault.add(otps), { code: "long-note" });
+  assert.deepEqual([losses, accepted], [[{ kind: "long-note", item: otp }], [{ ...TOKEN, pinned: true }]]);
+  await assert.rejects(vault.add([otp]), { code: "long-note" });
 });
 
-test("entry of the open2fa program refuses a note or a pin, and stays as it is", async () => {
+test("note that does not fit beside the existing one gets an entry of its own", async () => {
+  const vault = await open();
+  const otps = ["a", "b"].map((letter) => ({ ...SHOP, note: letter.repeat(2000) }));
+  await vault.add([otps[0]]);
+
+  assert.deepEqual(planMerge(otps, vault.entries).questions, []);
+  assert.deepEqual(planMerge([otps[1]], vault.entries).questions[0].choices, ["both", "keep"]);
+  await vault.add([otps[1]]);
+
+  assert.deepEqual(otpsOf(vault), otps);
+});
+
+test("entry of the open2fa program stays as it is, and a note for it gets an entry of its own", async () => {
   const server = new FakeVaultServer();
   const vault = await open(server);
   await vault.add([SHOP], { old: true });
   const before = structuredClone(server.lists);
 
   await assert.rejects(vault.add([ANNOTATED], { old: true }), { code: "old" });
-  await assert.rejects(vault.add([ANNOTATED]), { code: "old-format" });
-  await vault.add(planMerge([ANNOTATED], vault.entries).accepted);
-
+  await assert.rejects(vault.add([{ ...SHOP, issuer: "Another name" }], { old: true }), { code: "known" });
   assert.deepEqual(server.lists, before);
+
+  await vault.add([ANNOTATED]);
+  assert.deepEqual(
+    vault.entries.map(({ format, item }) => [format, item.note]),
+    [
+      ["old", undefined],
+      ["own", NOTE],
+    ],
+  );
 });

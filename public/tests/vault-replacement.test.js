@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import * as base32 from "../vault/base32.js";
-import { newUuid } from "../vault/identity.js";
+import { Contents } from "../vault/contents.js";
+import { identify, newUuid } from "../vault/identity.js";
 import { check } from "../vault/otp.js";
 import { beginReplacement, endReplacement, moveEntries } from "../vault/replacement.js";
 import { Server } from "../vault/server.js";
@@ -18,9 +19,16 @@ const entry = (/** @type {number} */ n, fields = {}) =>
 const open = (/** @type {FakeVaultServer} */ server, /** @type {string} */ secret) =>
   Vault.open(secret, new Server(server.fetch));
 
-/** Returns everything that a vault holds, in a form that does not depend on its secret. @param {Vault} vault */
-const contentsOf = ({ newestFirst, trashed }) =>
-  [...newestFirst, ...trashed].map(({ format, item, name, trashedOn }) => ({ format, item, name, trashedOn }));
+/** Returns what the server has under a secret, even if that secret has been replaced. */
+async function storedUnder(server, secret) {
+  const contents = new Contents(await identify(secret), new Server(server.fetch));
+  await contents.load();
+  return contents;
+}
+
+/** Returns everything that a vault holds, in a form that does not depend on its secret. */
+const contentsOf = ({ oldestFirst }) =>
+  oldestFirst.map(({ format, item, name, trashedOn }) => ({ format, item, name, trashedOn }));
 
 /** Returns a server with a vault that has entries in both formats and in the trash, and that vault's contents. */
 async function serverWithVault(count = 3) {
@@ -29,7 +37,7 @@ async function serverWithVault(count = 3) {
   await vault.add([...Array(count).keys()].map((n) => entry(n, { note: "1234", tags: ["Work"] })));
   await vault.add([entry(2000)], { old: true });
   await vault.trash(vault.entries.at(-1), 20_822);
-  return { server, before: contentsOf(vault) };
+  return { server, before: contentsOf(await storedUnder(server, OLD)) };
 }
 
 /** Does what the page does once it has unlocked a vault. @param {FakeVaultServer} server @param {Vault} vault */
@@ -58,19 +66,30 @@ test("every entry moves in its own format and order, and nothing stays under the
 
   assert.deepEqual(await replace(server), []);
 
-  const vault = await open(server, NEW);
-  assert.deepEqual([contentsOf(vault), vault.isReplacing, (await open(server, OLD)).isNew], [before, false, true]);
+  const [moved, left] = [await storedUnder(server, NEW), await storedUnder(server, OLD)];
+  assert.deepEqual([contentsOf(moved), moved.marker, left.entries], [before, undefined, []]);
+  await assert.rejects(open(server, OLD), { name: "Ended", event: "replaced" });
 });
 
-test("old vault is only read and deleted from, so it never holds the new secret", async () => {
+test("old vault gets only a notice, which does not hold the new secret", async () => {
   const { server } = await serverWithVault();
-  const { own, old } = (await open(server, OLD)).identity;
-  server.asked = [];
+  const { own, old } = await identify(OLD);
 
   await replace(server);
 
-  const methods = server.asked.filter(({ hash }) => hash === own.id || hash === old.id).map(({ method }) => method);
-  assert.deepEqual(new Set(methods), new Set(["GET", "DELETE"]));
+  const { ending } = await storedUnder(server, OLD);
+  assert.deepEqual([server.lists.get(own.id).length, server.lists.get(old.id)], [1, []]);
+  assert.deepEqual(ending, { type: "notice", event: "replaced", successor: (await identify(NEW)).fingerprint });
+});
+
+test("interrupted move says so if another device has moved the entries elsewhere", async () => {
+  const { server } = await serverWithVault();
+  const vault = await open(server, newUuid());
+  await beginReplacement(vault, OLD);
+
+  await replace(server);
+
+  assert.equal((await moveEntries(vault, new Server(server.fetch))).isOvertaken, true);
 });
 
 for (const failure of ["away", "lost"]) {
@@ -90,16 +109,16 @@ for (const failure of ["away", "lost"]) {
       const vault = await open(server, NEW);
       const isBegun = !vault.isNew;
       assert.deepEqual(await finish(server, vault), [], `request ${last}`);
-      const contents = [contentsOf(await open(server, NEW)), contentsOf(await open(server, OLD))];
+      const contents = [contentsOf(await storedUnder(server, NEW)), contentsOf(await storedUnder(server, OLD))];
       assert.deepEqual(contents, isBegun ? [before, []] : [[], before], `request ${last}`);
     }
   });
 }
 
-test("what another device writes before any request is moved, or else left and named", async () => {
+test("what another device writes before any request is moved, or else refused", async () => {
   const { server: original } = await serverWithVault();
   const requests = await countRequests(original);
-  let timesLeft = 0;
+  const counts = new Set();
 
   for (let at = 0; at < requests; at += 1) {
     const server = Object.assign(new FakeVaultServer(), { lists: new Map(original.lists) });
@@ -120,17 +139,17 @@ test("what another device writes before any request is moved, or else left and n
       );
     };
 
-    const left = await replace(server);
+    assert.deepEqual(await replace(server), []);
 
-    const notes = [...(await open(server, NEW)).entries, ...left].map(({ item }) => item.note);
+    const notes = (await open(server, NEW)).entries.flatMap(({ item }) => item.note?.split("\n\n"));
     assert.deepEqual(
       written.filter((note) => !notes.includes(note)),
       [],
       `request ${at}`,
     );
-    timesLeft += Number(left.length > 0);
+    counts.add(written.length);
   }
-  assert.ok(timesLeft > 0);
+  assert.deepEqual([...counts], [2, 0]);
 });
 
 test("unreadable entry stays under the old secret, and is named", async () => {
@@ -144,8 +163,8 @@ test("unreadable entry stays under the old secret, and is named", async () => {
     left.map(({ blob }) => blob),
     ["v9.what"],
   );
-  assert.deepEqual(contentsOf(await open(server, NEW)), before);
-  assert.equal(server.lists.get(id).length, 1);
+  assert.deepEqual(contentsOf(await storedUnder(server, NEW)), before);
+  assert.equal((await storedUnder(server, OLD)).entries.length, 1);
 });
 
 test("original is not deleted if the server has not kept its copy", async () => {
@@ -155,12 +174,9 @@ test("original is not deleted if the server has not kept its copy", async () => 
   const marker = server.lists.get(vault.identity.own.id);
   server.meanwhile = (method) => method === "GET" && server.lists.set(vault.identity.own.id, marker);
 
-  await finish(server, vault);
+  await assert.rejects(finish(server, vault), { kind: "down" });
 
-  assert.deepEqual(
-    contentsOf(await open(server, OLD)),
-    before.filter(({ format }) => format === "own"),
-  );
+  assert.deepEqual(contentsOf(await storedUnder(server, OLD)), before);
 });
 
 test("whoever has the old secret cannot change a copy during an interruption", async () => {
@@ -176,7 +192,7 @@ test("whoever has the old secret cannot change a copy during an interruption", a
 
   const left = await finish(server, await open(server, NEW));
 
-  assert.deepEqual([contentsOf(await open(server, NEW)), left.length], [before, 1]);
+  assert.deepEqual([contentsOf(await storedUnder(server, NEW)), left.length], [before, 1]);
 });
 
 test("full vault moves, although the marker needs a place of its own", async () => {
@@ -185,7 +201,7 @@ test("full vault moves, although the marker needs a place of its own", async () 
   assert.deepEqual(await replace(server), []);
 
   const vault = await open(server, NEW);
-  assert.deepEqual([contentsOf(vault).length, vault.isReplacing], [1001, false]);
+  assert.deepEqual([vault.all.length, vault.isReplacing], [1001, false]);
 });
 
 test("full vault keeps its marker until the originals are deleted", async () => {
@@ -193,10 +209,10 @@ test("full vault keeps its marker until the originals are deleted", async () => 
   const vault = await open(server, NEW);
   await beginReplacement(vault, OLD);
   const withoutDeletes = (/** @type {string} */ url, /** @type {RequestInit} */ request) =>
-    request.method === "DELETE" ? Promise.reject(new TypeError("offline")) : server.fetch(url, request);
+    request.method === "PATCH" ? Promise.reject(new TypeError("offline")) : server.fetch(url, request);
 
   await assert.rejects(moveEntries(vault, new Server(withoutDeletes)));
 
   assert.deepEqual(await finish(server, await open(server, NEW)), []);
-  assert.deepEqual(contentsOf(await open(server, OLD)), []);
+  assert.deepEqual(contentsOf(await storedUnder(server, OLD)), []);
 });

@@ -5,8 +5,10 @@ import { test } from "node:test";
 
 import { Clock } from "../vault/clock.js";
 import { ApiError } from "../vault/error.js";
-import { Server } from "../vault/server.js";
+import { NO_LIST, Server } from "../vault/server.js";
 import { FakeVaultServer } from "./fake-server.js";
+
+const NO_CHANGES = { replace: [], remove: [], add: [] };
 
 /** @param {Partial<ApiError>} expected */
 const fault = (expected) => (/** @type {any} */ error) => {
@@ -18,19 +20,23 @@ const fault = (expected) => (/** @type {any} */ error) => {
   return true;
 };
 
-test("client adds, replaces and removes list entries", async () => {
+test("client changes a list only from its current version, and does not download it twice", async () => {
   const server = new Server(new FakeVaultServer().fetch);
+  const [a, b, c, d] = [..."abcd"].map((enc_secret) => ({ enc_secret, name: null }));
+  assert.equal(await server.list("me"), NO_LIST);
 
-  assert.deepEqual(await server.list("me"), [], "nobody the server knows");
-  assert.deepEqual(await server.add("me", [{ enc_secret: "a", name: "A" }, { enc_secret: "b" }]), [
-    { enc_secret: "a", name: "A" },
-    { enc_secret: "b", name: null },
-  ]);
-  assert.equal(await server.replace("me", "b", "c"), true);
-  assert.equal(await server.replace("me", "b", "d"), false, "it is gone");
-  assert.equal(await server.remove("me", [{ enc_secret: "a" }, { enc_secret: "b" }]), 1);
-  assert.deepEqual(await server.list("me"), [{ enc_secret: "c", name: null }]);
-  assert.deepEqual(await server.list("you"), []);
+  const first = await server.change("me", NO_LIST, { ...NO_CHANGES, add: [a, b] });
+  const second = await server.change("me", first, { replace: [{ position: 1, entry: c }], remove: [0], add: [d] });
+
+  assert.deepEqual([second.items, await server.list("me", first)], [[c, d], second]);
+  assert.equal(await server.list("me", second), second);
+  assert.equal(await server.change("me", first, NO_CHANGES), null);
+});
+
+test("server that does not answer in time counts as unreachable", async () => {
+  const stalled = (_, { signal }) => new Promise((_, reject) => signal.addEventListener("abort", reject));
+
+  await assert.rejects(new Server(stalled).list("me", NO_LIST, 0), { kind: "offline" });
 });
 
 test("requests send the user hash in a header, send cookies only to the portal and bypass the cache", async () => {
@@ -38,18 +44,18 @@ test("requests send the user hash in a header, send cookies only to the portal a
   const requests = [];
   const server = new Server(async (...request) => {
     requests.push(request);
-    return Response.json({ totps: [] });
+    return Response.json({ version: "2" });
   }, "/elsewhere");
 
-  await server.add("me", [{ enc_secret: "a", name: null }]);
+  await server.change("me", { version: "1", items: [] }, { ...NO_CHANGES, add: [{ enc_secret: "a", name: null }] });
 
   const [url, { signal, ...request }] = requests[0];
   assert.equal(url, "/elsewhere/totps");
   assert.ok(signal instanceof AbortSignal);
   assert.deepEqual(request, {
-    method: "POST",
+    method: "PATCH",
     headers: { accept: "application/json", "x-user-hash": "me", "content-type": "application/json" },
-    body: '{"totps":[{"enc_secret":"a","name":null}]}',
+    body: '{"version":"1","replace":[],"remove":[],"add":[{"enc_secret":"a","name":null}]}',
     credentials: "same-origin",
     cache: "no-store",
     redirect: "error",
@@ -65,17 +71,13 @@ test("each server error maps to an error kind", async () => {
     [507, { kind: "full" }],
     [500, { kind: "down" }],
     [503, { kind: "down" }],
+    [404, { kind: "down" }],
     [400, { kind: "refused", type: "urn:postern:odd", detail: "told so" }],
     [413, { kind: "refused", type: "urn:postern:odd", detail: "told so" }],
   ];
 
   for (const [failure, expected] of failures) {
-    for (const fn of [
-      () => server.list("me"),
-      () => server.add("me", []),
-      () => server.replace("me", "a", "b"),
-      () => server.remove("me", []),
-    ]) {
+    for (const fn of [() => server.list("me"), () => server.change("me", NO_LIST, NO_CHANGES)]) {
       fake.next = [failure];
       await assert.rejects(fn(), fault(expected), String(failure));
     }
@@ -92,12 +94,12 @@ test("malformed response is a server error", async () => {
     '{"totps":7}',
     '{"totps":[7]}',
     '{"totps":[{"enc_secret":7}]}',
-    '{"deleted":"1"}',
+    '{"totps":[],"version":7}',
   ];
 
   for (const text of bodies) {
     const server = new Server(async () => new Response(text));
-    for (const fn of [() => server.list("me"), () => server.add("me", []), () => server.remove("me", [])]) {
+    for (const fn of [() => server.list("me"), () => server.change("me", NO_LIST, NO_CHANGES)]) {
       await assert.rejects(fn(), fault({ kind: "down" }), text);
     }
   }
@@ -107,8 +109,8 @@ test("malformed response is a server error", async () => {
     await assert.rejects(wordless.list("me"), fault({ kind: "refused" }), text);
   }
 
-  const named = new Server(async () => Response.json({ totps: [{ enc_secret: "a", name: 7 }] }));
-  assert.deepEqual(await named.list("me"), [{ enc_secret: "a", name: null }]);
+  const named = new Server(async () => Response.json({ totps: [{ enc_secret: "a", name: 7 }], version: "1" }));
+  assert.deepEqual((await named.list("me")).items, [{ enc_secret: "a", name: null }]);
 });
 
 test("correct clock has an offset within the uncertainty of one response", () => {
@@ -144,9 +146,22 @@ test("more responses narrow the clock offset, and a clock change resets it", () 
 
 test("every response's Date header updates the clock offset", async () => {
   const server = new Server(async () =>
-    Response.json({ totps: [] }, { headers: { date: new Date(Date.now() + 3_600_000).toUTCString() } }),
+    Response.json({ totps: [], version: "1" }, { headers: { date: new Date(Date.now() + 3_600_000).toUTCString() } }),
   );
   assert.equal(server.uncertainty, Infinity);
   await server.list("me");
   assert.ok(Math.abs(server.offset - 3600) <= server.uncertainty && server.uncertainty < 5);
+});
+
+test("setting the device's clock keeps the server's time, and so does sleeping", () => {
+  const noon = Date.parse("2026-11-22T12:00:00Z");
+  const offsetAfter = (jump) => {
+    const clock = new Clock();
+    clock.follow({ wall: noon - 180_000, monotonic: 0 });
+    clock.sample(new Date(noon).toUTCString(), noon - 179_500, noon - 179_500);
+    clock.follow({ wall: noon - 170_000 + jump * 1000, monotonic: 10_000 });
+    return Math.round(clock.offset);
+  };
+
+  assert.deepEqual([0, 180, -30, 600].map(offsetAfter), [180, 0, 210, 180]);
 });

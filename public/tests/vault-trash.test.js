@@ -55,7 +55,7 @@ test("trashing keeps what another device has just changed", async () => {
   assert.deepEqual(itemsOf(vault.trashed), [{ ...BANK, counter: 1 }]);
 });
 
-test("emptying the trash spares an entry that another device has restored", async () => {
+test("trash is not emptied if another device has restored one of its entries", async () => {
   const { server, vault } = await vaultWith([SHOP, BANK]);
   for (const entry of vault.entries) await vault.trash(entry, DAY);
   const other = await open(server);
@@ -63,7 +63,7 @@ test("emptying the trash spares an entry that another device has restored", asyn
 
   await assert.rejects(vault.remove(vault.trashed), { name: "Conflict" });
 
-  assert.deepEqual([itemsOf(vault.entries), vault.trashed], [[SHOP], []]);
+  assert.deepEqual([itemsOf(vault.entries), itemsOf(vault.trashed)], [[SHOP], [BANK]]);
 });
 
 test("day of the deletion fits beside the longest note of a pinned entry", async () => {
@@ -76,11 +76,11 @@ test("day of the deletion fits beside the longest note of a pinned entry", async
   assert.equal(vault.trashed[0].item.note, note);
 });
 
-test("adding a key that is in the trash restores its entry", async () => {
+test("adding an entry that is in the trash restores it", async () => {
   const { vault } = await vaultWith([{ ...SHOP, note: "1234" }]);
   await vault.trash(vault.entries[0], DAY);
 
-  const outcome = await vault.add([{ ...SHOP, issuer: "Another name", tags: ["Work"] }]);
+  const outcome = await vault.add([{ ...SHOP, tags: ["Work"] }]);
 
   assert.deepEqual(outcome, { added: [], restored: 1, updated: 0 });
   assert.deepEqual([itemsOf(vault.entries), vault.trashed], [[{ ...SHOP, note: "1234", tags: ["Work"] }], []]);
@@ -102,21 +102,20 @@ test("converting an open2fa entry whose key is also in the trash does not leave 
   const pushed = server.lists.get(vault.identity.old.id);
   await vault.trash(vault.entries[0], DAY);
   server.lists.set(vault.identity.old.id, pushed);
-  await vault.reload();
+  await vault.refresh();
 
   await vault.convert(vault.entries);
 
   assert.deepEqual([itemsOf(vault.entries), vault.trashed], [[SHOP], []]);
 });
 
-test("nothing is added to a vault that another device has emptied", async () => {
-  const { server, vault } = await vaultWith([SHOP]);
-  const other = await open(server);
-  await other.remove(other.entries);
+test("adding a key with other settings leaves its entry in the trash", async () => {
+  const { vault } = await vaultWith([{ ...SHOP, algorithm: "SHA256" }]);
+  await vault.trash(vault.entries[0], DAY);
 
-  await assert.rejects(vault.add([BANK]), { code: "emptied" });
+  await vault.add([SHOP]);
 
-  assert.deepEqual([other.wasEmptied, server.lists.get(vault.identity.own.id)], [false, []]);
+  assert.deepEqual([itemsOf(vault.entries), vault.trashed.length], [[SHOP], 1]);
 });
 
 test("members of a later version survive every change", async () => {
@@ -125,7 +124,7 @@ test("members of a later version survive every change", async () => {
   const json = JSON.stringify({ v: 2, id: newUuid(), rev: 1, ...BANK, colour: { name: "blue" } });
   const [plain, aad] = [json, id].map((text) => new TextEncoder().encode(text));
   server.lists.set(id, [{ enc_secret: `v2.${base64url.encode(await gcm.seal(key, plain, aad))}`, name: null }]);
-  await vault.reload();
+  await vault.refresh();
 
   await vault.press(vault.entries[0]);
   await vault.pin(vault.entries[0], true);

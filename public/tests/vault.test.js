@@ -34,7 +34,7 @@ const isConflict = (/** @type {boolean} */ gone) => (/** @type {any} */ error) =
 
 /** @param {Vault} vault */
 async function reloaded(vault) {
-  await vault.reload();
+  await vault.refresh();
   return vault;
 }
 
@@ -100,7 +100,7 @@ test("requests contain no name, secret or UUID", async () => {
   }
 });
 
-test("duplicates are skipped, also within one import", async () => {
+test("duplicates are skipped, also within one import, but another name or type is another entry", async () => {
   const { vault } = await seedVault();
   const renamed = { ...github, issuer: "Elsewhere" };
   const fresh = check({ issuer: "New", secret: KEYS[3] });
@@ -111,9 +111,9 @@ test("duplicates are skipped, also within one import", async () => {
 
   assert.deepEqual(
     added.map(({ otp }) => otp),
-    [counted, fresh],
+    [renamed, counted, fresh],
   );
-  assert.equal(vault.entries.length, 5);
+  assert.equal(vault.entries.length, 6);
 });
 
 test("entries sort by issuer, then account, ignoring case", async () => {
@@ -134,7 +134,7 @@ test("entries sort by issuer, then account, ignoring case", async () => {
   assert.deepEqual(names(vault), ["/z", "a/9", "A/10", "Ä/0", "B/a", "b/x"]);
 });
 
-test("1,000 entries are added in batches, with one blob per entry", async () => {
+test("1,000 entries are added in one request, with one blob per entry", async () => {
   const fake = new FakeVaultServer();
   const vault = await open(fake);
   const before = fake.asked.length;
@@ -146,7 +146,7 @@ test("1,000 entries are added in batches, with one blob per entry", async () => 
   const { added } = await vault.add(otps);
 
   assert.equal(added.length, 1000);
-  assert.equal(fake.asked.length - before, 5);
+  assert.equal(fake.asked.slice(before).filter(({ method }) => method !== "GET").length, 1);
   assert.equal(new Set(added.map(({ blob }) => blob)).size, 1000);
   assert.equal((await open(fake)).entries.filter(({ otp }) => otp).length, 1000);
 });
@@ -196,7 +196,7 @@ test("second of two changes to one entry gets a conflict", async () => {
   assert.deepEqual([now.otp?.account, now.key], ["first", staleEntry.key]);
   assert.equal((await other.change(now, { ...github, account: "second" })).rev, 3);
 
-  await vault.remove([byIssuer(await reloaded(vault), "GitHub")]);
+  await vault.trash(byIssuer(await reloaded(vault), "GitHub"), 20_000);
   await assert.rejects(other.change(byIssuer(other, "GitHub"), github), isConflict(true));
 });
 
@@ -205,10 +205,9 @@ test("removing an entry that another device changed gets a conflict", async () =
   const other = await open(kept);
   await vault.press(byIssuer(vault, "Bank"));
 
-  await vault.remove([byIssuer(vault, "AWS")]);
   await assert.rejects(other.remove([byIssuer(other, "Bank")]), isConflict(false));
   assert.equal(byIssuer(other, "Bank").rev, 2);
-  assert.deepEqual(names(other), ["Bank/token", "GitHub/ada"]);
+  assert.deepEqual(names(other), ["AWS/ops", "Bank/token", "GitHub/ada"]);
 });
 
 test("twenty concurrent HOTP requests on two devices use distinct counters", async () => {
@@ -238,26 +237,25 @@ test("HOTP code is returned only after the server stores the new counter", async
   const entry = byIssuer(vault, "Bank");
 
   for (const failure of ["away", 503, 507]) {
-    kept.next = [failure];
+    kept.fromNextWrite = [failure];
     await assert.rejects(vault.press(entry), ApiError);
   }
   assert.equal((await vault.press(entry)).counter, 5);
 
   // The outcome is unknown, so that counter is skipped rather than reused.
-  kept.next = ["lost", "away"];
+  kept.fromNextWrite = ["lost", "away"];
   await assert.rejects(vault.press(entry), ApiError);
   assert.equal((await vault.press(entry)).counter, 7);
 });
 
 test("HOTP generation fails after repeated conflicts and at the maximum counter", async () => {
   const { kept, vault } = await seedVault();
-  kept.next = Array.from({ length: 40 }, (_, at) => (at % 2 === 0 ? 409 : undefined));
-  const before = kept.asked.length;
+  const other = await open(Object.assign(new FakeVaultServer(), { lists: kept.lists }));
+  kept.meanwhile = (method) => method === "PATCH" && other.press(byIssuer(other, "Bank"));
 
   await assert.rejects(vault.press(byIssuer(vault, "Bank")), isConflict(false));
-  assert.equal(kept.asked.length - before, 40, "20 times, with one look at the one list after each");
-  assert.deepEqual(kept.next, []);
-  assert.equal((await vault.press(byIssuer(vault, "Bank"))).counter, 5);
+  kept.meanwhile = () => {};
+  assert.equal((await vault.press(byIssuer(vault, "Bank"))).counter, 25, "the other device came first 20 times");
 
   const last = { ...token, counter: Number.MAX_SAFE_INTEGER };
   await assert.rejects(vault.press(await vault.change(byIssuer(vault, "Bank"), last)), isInputError("counter"));
@@ -283,15 +281,6 @@ test("concurrent operations run in sequence", async () => {
     vault.change(entry, { ...fresh, account: "b" }),
   ]);
   assert.deepEqual([moved.status, refused.status], ["fulfilled", "rejected"]);
-  // After a refusal the server's state is known, so nothing is loaded again.
-  await assert.rejects(vault.press(byIssuer(vault, "AWS")), isInputError("type"));
-
-  const before = kept.asked.length;
-  await vault.press(byIssuer(vault, "Bank"));
-  assert.deepEqual(
-    kept.asked.slice(before).map(({ method }) => method),
-    ["PUT"],
-  );
 });
 
 test("write whose response was lost is not applied twice", async () => {
@@ -304,7 +293,7 @@ test("write whose response was lost is not applied twice", async () => {
 
   const entry = byIssuer(vault, "New");
   const renamed = { ...fresh, account: "ada" };
-  kept.next = ["lost", "away"];
+  kept.fromNextWrite = ["lost", "away"];
   await assert.rejects(vault.change(entry, renamed), ApiError);
   assert.equal((await vault.change(entry, renamed)).rev, 2);
   assert.equal((await open(kept)).entries.length, 4);
@@ -336,14 +325,14 @@ test("write whose response was lost is confirmed by reloading", async () => {
   assert.deepEqual(names(await open(kept)), names(vault));
 });
 
-test("write with an unknown outcome is reported as unconfirmed and triggers a reload", async () => {
+test("write with an unknown outcome is reported as unconfirmed", async () => {
   const { kept, vault } = await seedVault();
   const other = await open(kept);
-  await other.remove([byIssuer(other, "AWS")]);
+  await other.trash(byIssuer(other, "AWS"), 20_000);
   const github = byIssuer(vault, "GitHub");
   const bank = byIssuer(vault, "Bank");
   const isUnconfirmed = (/** @type {any} */ error) => error instanceof ApiError && error.kind === "unconfirmed";
-  kept.next = ["away"];
+  kept.fromNextWrite = ["away"];
 
   await assert.rejects(vault.remove([github]), isUnconfirmed);
   assert.deepEqual(names(vault), ["Bank/token", "GitHub/ada"], "loaded at once");
@@ -356,32 +345,26 @@ test("write with an unknown outcome is reported as unconfirmed and triggers a re
     () => vault.add([aws]),
   ]) {
     for (const failure of ["away", 503]) {
-      await vault.reload();
       kept.fromNextWrite = [failure, "away"];
       await assert.rejects(fn(), isUnconfirmed);
     }
   }
 
-  await vault.reload();
-  kept.next = ["lost", "away"];
-  await assert.rejects(vault.remove([github]), isUnconfirmed);
+  kept.fromNextWrite = ["lost", "away"];
+  await assert.rejects(vault.trash(github, 20_000), isUnconfirmed);
 
-  await vault.reload();
+  await vault.refresh();
   assert.deepEqual(names(vault), ["Bank/token"]);
 
   kept.next = ["away"];
-  await assert.rejects(
-    vault.reload(),
-    (/** @type {any} */ error) => error.kind === "offline",
-    "a read changes nothing",
-  );
+  await assert.rejects(vault.press(bank), { kind: "offline" }, "nothing is sent if the check before it fails");
 });
 
 test("delete with a lost response is not confirmed if another device edited the entry", async () => {
   const { kept, vault } = await seedVault();
-  const other = await open(kept);
-  await other.press(byIssuer(other, "Bank"));
-  kept.next = ["lost"];
+  const other = await open(Object.assign(new FakeVaultServer(), { lists: kept.lists }));
+  kept.fromNextWrite = ["lost"];
+  kept.meanwhile = (method) => method === "PATCH" && other.press(byIssuer(other, "Bank"));
   await assert.rejects(vault.remove([byIssuer(vault, "Bank")]), isConflict(false));
   assert.equal(byIssuer(vault, "Bank").rev, 2);
 });
@@ -440,7 +423,7 @@ test("replayed revision does not become a second entry", async () => {
   (kept.lists.get(vault.identity.own.id) ?? []).unshift({ enc_secret: past.blob, name: null });
 
   for (const device of [vault, await open(kept)]) {
-    await device.reload();
+    await device.refresh();
     assert.deepEqual(names(device), ["AWS/ops", "Bank/token", "GitHub/ada", "superseded"]);
     assert.equal(byIssuer(device, "Bank").rev, 2);
     assert.equal(new Set(device.entries.map(({ key }) => key)).size, 4);
@@ -448,18 +431,17 @@ test("replayed revision does not become a second entry", async () => {
   assert.equal((await vault.press(past)).counter, 6);
 });
 
-test("rollback is detected on a device that saw the newer revision", async () => {
+test("device that saw a newer revision keeps it after a rollback, and never repeats its counter", async () => {
   const { kept, vault } = await seedVault();
   const past = structuredClone(kept.lists.get(vault.identity.own.id) ?? []);
-  const { key } = byIssuer(vault, "Bank");
   await vault.press(byIssuer(vault, "Bank"));
   kept.lists.set(vault.identity.own.id, past);
 
-  await vault.reload();
+  await vault.refresh();
 
-  assert.deepEqual(names(vault), ["AWS/ops", "GitHub/ada", "superseded"]);
-  assert.notEqual(vault.entries[2]?.key, key);
-  await assert.rejects(vault.press({ ...past[0], key, format: "own" }), isConflict(true));
+  assert.deepEqual(vault.missing, [byIssuer(vault, "Bank")]);
+  assert.equal((await vault.press(byIssuer(vault, "Bank"))).counter, 6);
+  assert.deepEqual([vault.missing, names(await open(kept))], [[], ["AWS/ops", "Bank/token", "GitHub/ada"]]);
 });
 
 test("reloading preserves the keys and object identity of unchanged entries", async () => {
@@ -470,7 +452,7 @@ test("reloading preserves the keys and object identity of unchanged entries", as
   await other.press(byIssuer(other, "Bank"));
   await other.add([check({ issuer: "Aaa", secret: KEYS[3] })]);
 
-  await vault.reload();
+  await vault.refresh();
 
   assert.deepEqual(names(vault), ["/Zzz", "Aaa/", "AWS/ops", "Bank/token", "GitHub/ada"]);
   const after = vault.entries.filter((_, at) => at !== 1);
@@ -526,13 +508,13 @@ test("legacy entry can be renamed and removed", async () => {
   await assert.rejects(vault.change(renamed, { ...github, secret: KEYS[3] }), isInputError("old"));
 
   const other = await open(fake);
-  await vault.remove([renamed]);
+  await vault.trash(renamed, 20_000);
   await assert.rejects(
-    other.change(renamed, entry.otp),
+    other.change(other.entries[0], entry.otp),
     isConflict(true),
     "what is gone does not come back under another name",
   );
-  assert.equal(other.isNew, true);
+  assert.deepEqual(other.entries, []);
 });
 
 test("legacy, current and unreadable entries are listed together", async () => {
@@ -543,7 +525,7 @@ test("legacy, current and unreadable entries are listed together", async () => {
     { enc_secret: "junk", name: "Broken" },
   ]);
 
-  await vault.reload();
+  await vault.refresh();
 
   assert.deepEqual(names(vault), ["/", "AWS/ops", "Bank/token", "GitHub/ada", "shape"]);
   assert.deepEqual(
@@ -566,7 +548,7 @@ test("legacy entry stays readable with a name of any length or content", async (
     { enc_secret: blobs[1] ?? "", name: "a\u0000\n b" },
   ]);
 
-  await vault.reload();
+  await vault.refresh();
 
   assert.deepEqual(
     vault.entries.map(({ otp, name }) => [otp?.account, name]),
@@ -601,8 +583,8 @@ test("conversion adds the new entry, with both names, before removing the legacy
       .filter(({ method }) => method !== "GET")
       .map(({ method, hash }) => [method, hash === vault.identity.own.id]),
     [
-      ["POST", true],
-      ["DELETE", false],
+      ["PATCH", true],
+      ["PATCH", false],
     ],
   );
   assert.deepEqual(names(await open(fake)), names(vault));

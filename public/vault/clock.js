@@ -4,6 +4,10 @@
  * has whole seconds, so one response only gives a range, which is a second plus the round trip wide. Each further
  * response can narrow that range.
  */
+import { now } from "./idle.js";
+
+/** The wall clock has jumped if it has moved by more than this many seconds against the monotonic clock. */
+const MIN_JUMP = 1;
 
 export class Clock {
   /**
@@ -11,6 +15,23 @@ export class Clock {
    * @type {{ least: number, most: number } | null}
    */
   #range = null;
+  /** The wall clock minus the monotonic one, in seconds, since the last jump. @type {number | null} */
+  #lead = null;
+
+  /**
+   * Keeps the estimate right when somebody sets the device's clock. A jump forward can also mean that the device has
+   * slept, which leaves the difference as it was. So it counts only if it brings the two clocks closer together.
+   * @param {import("./idle.js").Instant} [at]
+   */
+  follow({ wall, monotonic } = now()) {
+    const lead = (wall - monotonic) / 1000;
+    const jump = lead - (this.#lead ??= lead);
+    if (Math.abs(jump) < MIN_JUMP) return;
+
+    this.#lead = lead;
+    const wasSet = jump < 0 || Math.abs(this.offset - jump) < Math.abs(this.offset);
+    if (this.#range && wasSet) this.#range = { least: this.#range.least - jump, most: this.#range.most - jump };
+  }
 
   /**
    * Narrows the estimate with the `Date` header of a response.

@@ -1,230 +1,94 @@
 // @ts-check
 /**
- * The contents of a vault as they were last loaded, and the writes that change them on the server.
+ * This device's view of a vault on the server, and the one way to change that vault.
  *
  * A vault has two lists on the server. `own` has the entries in Postern's format, and `old` has those in the format of
  * the `open2fa` command-line tool. A *blob* is one encrypted entry, as the server stores it.
+ *
+ * A vault without entries holds a *notice* that says why: it is empty, it was deleted, or its secret was replaced. So
+ * if the server has nothing at all for a vault that this device knows, the server has lost it.
  */
-import { Reader } from "./entries.js";
+import { Reader, compare } from "./entries.js";
 import { ApiError } from "./error.js";
 import { newUuid } from "./identity.js";
+import { findMissing } from "./missing.js";
 import { nameOf, sealOld } from "./old.js";
 import { seal } from "./sealed.js";
+import { NO_LIST } from "./server.js";
 
 /**
  * @typedef {import("./entries.js").Entry} Entry
  * @typedef {import("./identity.js").Identity} Identity
  * @typedef {import("./otp.js").Item} Item
- * @typedef {import("./server.js").Upload} Upload
+ * @typedef {import("./sealed.js").Marker} Marker
+ * @typedef {import("./sealed.js").Notice} Notice
+ * @typedef {import("./server.js").List} List
  * @typedef {import("./server.js").Stored} Stored
  * @typedef {import("./server.js").Server} Server
  * @typedef {"own" | "old"} Format
- * @typedef {Pick<typeof import("./copies.js"), "read" | "write">} Copies
+ * @typedef {import("./copies.js").Copy} Copy
+ * @typedef {{ read: (identity: Identity) => Promise<Copy | null | undefined>, write: typeof import("./copies.js").write }} Copies
+ * `read` returns `undefined` while offline use is off
+ * @typedef {Partial<Omit<Entry, "item">> & { item: Item | Marker | Notice }} Draft an entry to store. It replaces the
+ * server's entry with the same `key`, if there is one.
  */
 
 /** The maximum number of entries in each list of a vault, including those in the trash. */
 export const MAX_ENTRIES = 1000;
 
-/** The maximum number of entries in one request. */
-const BATCH = 200;
+/** How often the offline copy of an unchanged vault is written again, so that it says a recent time. */
+const COPY_INTERVAL_MS = 5 * 60_000;
+
+/** Another device has changed the vault since it was loaded, so nothing was stored. */
+export class Outdated extends Error {}
 
 export class Contents {
   #identity;
   #server;
   #reader;
-  /** @type {Record<Format, Stored[]>} */
-  #lists = { own: [], old: [] };
-  /** The offline store, if enabled. @type {Copies | null} */
   #copies;
-  /** All entries, including those in the trash, sorted by issuer and then by account. @type {readonly Entry[]} */
-  entries = [];
-  /**
-   * The special entry that marks an unfinished replacement of the vault's secret (see `replacement.js`).
-   * @type {Entry | undefined}
-   */
-  marker;
-  /** True if the vault had entries earlier, but is now empty because another tab or device has removed them all. */
-  wasEmptied = false;
+  /** @type {Record<Format, List>} */
+  #lists = { own: NO_LIST, old: NO_LIST };
+  /** The decrypted `#lists`, in their order. @type {Entry[]} */
+  #stored = [];
+  #updatedAt = -Infinity;
 
-  /** @param {Identity} identity @param {Server} server @param {Copies | null} copies */
-  constructor(identity, server, copies) {
+  /** All entries, including the trashed and the missing ones, the oldest first. @type {readonly Entry[]} */
+  oldestFirst = [];
+  /** The same entries, sorted by issuer and then by account. @type {readonly Entry[]} */
+  entries = [];
+  /** The entries that this device has, but the server no longer does (see `missing.js`). @type {readonly Entry[]} */
+  missing = [];
+  /** Says that the vault was deleted, or that its secret was replaced. @type {Notice | undefined} */
+  ending;
+  /** When the server last confirmed this view, in milliseconds since the epoch. @type {number | undefined} */
+  checkedAt;
+
+  /** @param {Identity} identity @param {Server} server @param {Copies | null} [copies] */
+  constructor(identity, server, copies = null) {
     this.#identity = identity;
     this.#server = server;
     this.#copies = copies;
     this.#reader = new Reader(identity);
   }
 
-  /** The entries, newest first. This relies on the server returning entries in the order in which they were added. */
-  get newestFirst() {
-    const ranks = new Map([...this.#lists.old, ...this.#lists.own].map(({ enc_secret }, rank) => [enc_secret, rank]));
-    const rank = (/** @type {Entry} */ { blob }) => ranks.get(blob) ?? 0;
-    return [...this.entries].sort((a, b) => rank(b) - rank(a));
+  /** The special entry that marks an unfinished replacement of the vault's secret (see `replacement.js`). */
+  get marker() {
+    return this.#stored.find(({ special }) => special?.type === "replacement");
   }
 
-  get isEmpty() {
-    return this.#lists.own.length + this.#lists.old.length === 0;
+  get #notice() {
+    return this.#stored.find(({ special }) => special?.type === "notice");
   }
 
-  /** How many more entries fit into the list in Postern's own format. */
-  get room() {
-    return MAX_ENTRIES - this.#lists.own.length;
+  /** Whether neither the server nor this device has anything of this vault. */
+  get isUnknown() {
+    return this.#stored.length + this.entries.length === 0;
   }
 
-  async load() {
-    const { own, old } = this.#identity;
-    const [ours, theirs] = await Promise.all([this.#server.list(own.id), this.#server.list(old.id)]);
-    await this.#loaded({ own: ours, old: theirs });
-  }
-
-  /**
-   * Reloads the vault from the server. The `open2fa` list is skipped if it was empty last time, as it is in most
-   * vaults.
-   */
-  refresh() {
-    return this.#lists.old.length > 0 ? this.load() : this.loadOne("own");
-  }
-
-  /**
-   * Sets the store for offline copies, and writes a copy of the vault to it. Pass `null` to stop writing copies.
-   * @param {Copies | null} copies
-   */
-  async copyTo(copies) {
-    this.#copies = copies;
-    await copies?.write(this.#identity, this.#lists);
-  }
-
-  /** Loads the offline copy that is stored on this device. Returns `false` if there is none. */
-  async openCopy() {
-    const lists = await this.#copies?.read(this.#identity);
-    if (lists) await this.#update(lists);
-    return Boolean(lists);
-  }
-
-  /**
-   * Reloads one of the vault's two lists. This avoids asking for the other list, which may not exist: the server rate
-   * limits requests for missing lists.
-   * @param {Format} format
-   */
-  async loadOne(format) {
-    await this.#loaded({ ...this.#lists, [format]: await this.#server.list(this.#identity[format].id) });
-  }
-
-  /** @param {Record<Format, Stored[]>} lists */
-  async #loaded(lists) {
-    const isMissing = lists.own.length + lists.old.length === 0;
-    this.wasEmptied = isMissing && (this.wasEmptied || !this.isEmpty);
-    // Never overwrite the offline copy with an empty vault. If the server has lost the vault, that copy may be the last
-    // one.
-    await this.#update(lists, isMissing ? null : this.#copies);
-  }
-
-  /**
-   * Adds new entries and returns them.
-   * @param {Format} format
-   * @param {(Item & { trashedOn?: number })[]} items
-   * @returns {Promise<Entry[]>}
-   */
-  async add(format, items) {
-    const totps = await Promise.all(items.map((item) => this.#seal(format, item)));
-    await this.send(format, totps);
-    const blobs = new Set(totps.map((item) => item.enc_secret));
-    return this.entries.filter((entry) => entry.format === format && blobs.has(entry.blob));
-  }
-
-  /** @param {Format} format @param {Upload[]} totps */
-  async send(format, totps) {
-    for (const chunk of chunks(totps)) {
-      const add = () => this.#server.add(this.#identity[format].id, chunk);
-      const list = await this.#write(format, add, (items) => chunk.every(({ enc_secret }) => has(items, enc_secret)));
-      await this.#update({ ...this.#lists, [format]: list ?? this.#lists[format] });
-    }
-  }
-
-  /**
-   * Writes the next revision of an entry in our format. Returns `false` if the entry was changed or removed in the
-   * meantime.
-   * @param {Entry} entry
-   * @param {Item} item
-   * @param {number | undefined} trashedOn
-   */
-  async replace({ id, rev, unknown, blob }, item, trashedOn) {
-    const enc_secret = await seal(this.#identity.own, { v: 2, id, rev: rev + 1, ...item, trashedOn, unknown });
-    return this.put("own", blob, { enc_secret, name: null });
-  }
-
-  /** Renames a legacy entry. Returns `false` if it does not exist any more. @param {Entry} entry @param {string} name */
-  rename(entry, name) {
-    return this.put("old", entry.blob, { enc_secret: entry.blob, name });
-  }
-
-  /**
-   * Replaces the blob `replaces` with `item`. Returns `false` if that blob no longer exists.
-   * @param {Format} format
-   * @param {string} replaces
-   * @param {Stored} item
-   */
-  async put(format, replaces, item) {
-    const replace = () => this.#server.replace(this.#identity[format].id, replaces, item.enc_secret, item.name);
-    const isDone = (/** @type {Stored[]} */ items) =>
-      items.some(({ enc_secret, name }) => enc_secret === item.enc_secret && name === item.name);
-    if ((await this.#write(format, replace, isDone)) === false) return false;
-    const list = this.#lists[format].map((before) => (before.enc_secret === replaces ? item : before));
-    await this.#update({ ...this.#lists, [format]: list });
-    return true;
-  }
-
-  /**
-   * Deletes entries on the server. An entry is not deleted if it has changed since it was loaded.
-   * @param {readonly Entry[]} entries
-   * @returns {Promise<number>} how many existed
-   */
-  async remove(entries) {
-    let count = 0;
-    for (const format of /** @type {const} */ (["old", "own"])) {
-      const totps = entries.filter((entry) => entry.format === format).map(({ blob }) => ({ enc_secret: blob }));
-      if (totps.length > 0) count += await this.#remove(format, totps);
-    }
-    return count;
-  }
-
-  /** @param {Format} format @param {Upload[]} totps */
-  async #remove(format, totps) {
-    let count = 0;
-    for (const chunk of chunks(totps)) {
-      const remove = () => this.#server.remove(this.#identity[format].id, chunk);
-      const isDone = (/** @type {Stored[]} */ items) => !chunk.some(({ enc_secret }) => has(items, enc_secret));
-      count += (await this.#write(format, remove, isDone)) ?? chunk.length;
-    }
-    const blobs = new Set(totps.map((item) => item.enc_secret));
-    await this.#update({ ...this.#lists, [format]: this.#lists[format].filter((item) => !blobs.has(item.enc_secret)) });
-    // This tab deleted the entries itself, so clear `wasEmptied`. If the server's response was lost, `#write` has
-    // reloaded the list and may have set the flag by mistake.
-    if (count > 0) this.wasEmptied = false;
-    return count;
-  }
-
-  /**
-   * Sends a change to the server and returns the response. If no clear response arrives, it reloads the list and asks
-   * `isDone` whether the change took effect. If so, it returns `null`. If not, it throws ApiError `unconfirmed`,
-   * because the server may still be working on the change.
-   * @template T
-   * @param {Format} format
-   * @param {() => Promise<T>} send
-   * @param {(now: Stored[]) => boolean} isDone
-   * @returns {Promise<T | null>}
-   */
-  async #write(format, send, isDone) {
-    try {
-      return await send();
-    } catch (error) {
-      if (!(error instanceof ApiError && (error.kind === "offline" || error.kind === "down"))) throw error;
-    }
-    const isLoaded = await this.loadOne(format).then(
-      () => true,
-      () => false,
-    );
-    if (isLoaded && isDone(this.#lists[format])) return null;
-    throw new ApiError("unconfirmed");
+  /** Returns how many more entries fit into a list. @param {Format} format */
+  roomIn(format) {
+    return MAX_ENTRIES - this.#lists[format].items.length + (format === "own" && this.#notice ? 1 : 0);
   }
 
   /** Returns the latest known revision of an entry. @param {Entry} entry */
@@ -232,28 +96,171 @@ export class Contents {
     return this.entries.find(({ key }) => key === entry.key);
   }
 
-  /** @param {Record<Format, Stored[]>} lists */
-  async #update(lists, copies = this.#copies) {
-    const all = await this.#reader.read(lists.own, lists.old);
-    this.marker = all.find(({ previousSecret }) => previousSecret);
-    this.entries = all.filter(({ previousSecret }) => !previousSecret);
-    this.#lists = lists;
-    // If the offline copy cannot be written, report the error and carry on. A full disk must not block the vault.
-    await copies?.write(this.#identity, lists).catch((error) => reportError(error));
+  /**
+   * Brings the view up to date. This is cheap if nothing has changed.
+   * @param {number} [patience] how many seconds to wait for the server to answer
+   */
+  async load(patience) {
+    const fetch = (/** @type {Format} */ format) =>
+      this.#server.list(this.#identity[format].id, this.#lists[format], patience);
+    const [own, old] = await Promise.all([fetch("own"), fetch("old")]);
+
+    this.checkedAt = Date.now();
+    const isSame = own === this.#lists.own && old === this.#lists.old;
+    if (!isSame || Math.abs(this.checkedAt - this.#updatedAt) >= COPY_INTERVAL_MS) await this.#update({ own, old });
   }
 
-  /** @param {Format} format @param {Item} item @returns {Promise<Upload>} */
-  async #seal(format, item) {
+  /** Shows the offline copy in place of the server's vault. @param {Copy} copy */
+  async loadCopy(copy) {
+    const [entries = []] = await this.#reader.read([copy]);
+    this.#show(entries);
+    this.ending = copy.ending;
+    this.checkedAt = copy.checkedAt;
+  }
+
+  /** Writes the offline copy now, because offline use has just been turned on. */
+  writeCopy() {
+    return this.#update(this.#lists);
+  }
+
+  /** Gives up entries that the server no longer has. @param {readonly Entry[]} entries */
+  forget(entries) {
+    return this.#update(this.#lists, entries);
+  }
+
+  /**
+   * Makes all of these changes to one list, or none of them. Throws Outdated if another device has changed the list
+   * since it was loaded, and ApiError `unconfirmed` if it is unknown whether the changes were stored.
+   * @param {Format} format
+   * @param {{ put?: Draft[], remove?: readonly Entry[], notice?: Notice }} changes
+   */
+  async commit(format, { put = [], remove = [], notice }) {
+    const list = this.#lists[format];
+    const positions = new Map(this.#stored.filter((it) => it.format === format).map(({ key }, at) => [key, at]));
+    const positionOf = (/** @type {{ key?: string } | undefined} */ entry) => positions.get(entry?.key ?? "");
+    const removed = remove.flatMap((entry) => positionOf(entry) ?? []);
+
+    const isEmptied = format === "own" && put.length === 0 && removed.length > 0 && removed.length === positions.size;
+    notice ??= isEmptied ? { type: "notice", event: "emptied" } : undefined;
+    const outdatedNotice = notice || put.length > 0 ? positionOf(this.#notice) : undefined;
+    if (outdatedNotice !== undefined) removed.push(outdatedNotice);
+
+    /** @type {import("./server.js").Changes} */
+    const changes = { replace: [], remove: removed, add: [] };
+    const drafts = notice ? [...put, { item: notice }] : put;
+    for (const [index, entry] of (await Promise.all(drafts.map((draft) => this.#seal(format, draft)))).entries()) {
+      const position = positionOf(put[index]);
+      if (position === undefined) changes.add.push(entry);
+      else changes.replace.push({ position, entry });
+    }
+
+    if (drafts.length + removed.length > 0) await this.#update(await this.#send(format, list, changes), remove);
+    else if (remove.length > 0) await this.forget(remove);
+  }
+
+  /**
+   * Removes entries of the list `own`, and leaves the notice that the vault has ended.
+   *
+   * If all entries are in the format of `open2fa`, the notice needs a new list, which the server may refuse. That must
+   * not keep anybody from deleting such a vault, or from replacing its leaked secret.
+   * @param {Notice} notice
+   * @param {readonly Entry[]} remove
+   * @param {boolean} usesOpen2fa
+   */
+  async end(notice, remove, usesOpen2fa) {
+    await this.commit("own", { remove, notice }).catch((error) => {
+      const isRefused = error instanceof ApiError && error.kind !== "unconfirmed";
+      if (!(isRefused && usesOpen2fa && this.#lists.own === NO_LIST)) throw error;
+    });
+  }
+
+  /**
+   * Sends changes to the server, and returns the new lists. If no clear response arrives, it loads the vault to see
+   * whether they were stored.
+   * @param {Format} format
+   * @param {List} before
+   * @param {import("./server.js").Changes} changes
+   */
+  async #send(format, before, changes) {
+    try {
+      const after = await this.#server.change(this.#identity[format].id, before, changes);
+      if (!after) throw new Outdated();
+      return { ...this.#lists, [format]: after };
+    } catch (error) {
+      if (!(error instanceof ApiError && (error.kind === "offline" || error.kind === "down"))) throw error;
+    }
+
+    const after = await this.#server.list(this.#identity[format].id, before).catch(() => before);
+    const names = new Map(after.items.map(({ enc_secret, name }) => [enc_secret, name]));
+    const sent = [...changes.add, ...changes.replace.map(({ entry }) => entry)];
+    const isStored =
+      after !== before &&
+      sent.every(({ enc_secret, name }) => names.get(enc_secret) === name) &&
+      !changes.remove.some((position) => names.has(before.items[position]?.enc_secret ?? ""));
+    if (!isStored) throw new ApiError("unconfirmed");
+    return { ...this.#lists, [format]: after };
+  }
+
+  /**
+   * Shows the server's lists together with the entries that only this device still has, and writes the offline copy.
+   * @param {Record<Format, List>} lists
+   * @param {readonly Entry[]} [givenUp] entries that this device has deleted, and which are therefore not missing
+   */
+  async #update(lists, givenUp = []) {
+    // A full or damaged disk must not block the vault, so only report an error. Never overwrite a copy unread.
+    const copy = await this.#copies?.read(this.#identity).catch((error) => void reportError(error));
+    const store = (/** @type {Copy} */ next) =>
+      this.#copies?.write(this.#identity, next).catch((error) => reportError(error));
+
+    const onServer = { own: lists.own.items, old: lists.old.items };
+    const [stored = [], copied = []] = await this.#reader.read(copy ? [onServer, copy] : [onServer]);
+    [this.#lists, this.#stored, this.#updatedAt] = [lists, stored, Date.now()];
+    const entries = stored.filter(({ special }) => !special);
+
+    this.ending = stored.length === 0 ? copy?.ending : endingOf(this.#notice, entries);
+    if (this.ending) {
+      this.missing = [];
+      this.#show(entries);
+      if (copy) await store({ ...copy, ending: this.ending });
+      return;
+    }
+
+    const dropped = new Set(givenUp.map(({ key }) => key));
+    const known = [...this.oldestFirst, ...copied].filter(({ key }) => !dropped.has(key));
+    const isLost = stored.length === 0 || this.missing.length > 0 || Boolean(copy?.hasMissing);
+    this.missing = findMissing(known, entries, { includesTrash: isLost });
+    const newer = new Set(this.missing.map(({ key }) => key));
+    this.#show([...entries.filter(({ key }) => !newer.has(key)), ...this.missing]);
+
+    if (copy === undefined || (this.isUnknown && !copy)) return;
+    const blobsOf = (/** @type {Format} */ format) =>
+      this.oldestFirst.flatMap((it) => (it.format === format ? { enc_secret: it.blob, name: it.name } : []));
+    await store({ own: blobsOf("own"), old: blobsOf("old"), checkedAt: this.checkedAt, hasMissing: newer.size > 0 });
+  }
+
+  /** @param {Entry[]} oldestFirst */
+  #show(oldestFirst) {
+    this.oldestFirst = oldestFirst.filter(({ special }) => !special);
+    this.entries = [...this.oldestFirst].sort(compare);
+  }
+
+  /** @param {Format} format @param {Draft} draft @returns {Promise<Stored>} */
+  async #seal(format, { item, id, rev, trashedOn, unknown, blob, name }) {
     const { own, old } = this.#identity;
-    if (format === "old") return { enc_secret: await sealOld(old, item.secret), name: nameOf(item) };
-    return { enc_secret: await seal(own, { v: 2, id: newUuid(), rev: 1, ...item }), name: null };
+    if (format === "old" && item.type === "totp")
+      return { enc_secret: blob ?? (await sealOld(old, item.secret)), name: name === undefined ? nameOf(item) : name };
+    const header = { id: id || newUuid(), rev: rev || 1, trashedOn, unknown };
+    return { enc_secret: await seal(own, { v: 2, ...item, ...header }), name: null };
   }
 }
 
-/** @param {Stored[]} list @param {string} blob */
-const has = (list, blob) => list.some(({ enc_secret }) => enc_secret === blob);
-
-/** @template T @param {T[]} all */
-function* chunks(all) {
-  for (let i = 0; i < all.length; i += BATCH) yield all.slice(i, i + BATCH);
+/**
+ * Returns a vault's notice if it ends the vault. A deleted vault lives again once `open2fa` uploads entries to it,
+ * because that program knows no notices.
+ * @param {Entry | undefined} entry
+ * @param {Entry[]} entries
+ */
+function endingOf(entry, entries) {
+  const notice = entry?.special?.type === "notice" ? entry.special : undefined;
+  return notice?.event === "replaced" || (notice?.event === "deleted" && entries.length === 0) ? notice : undefined;
 }

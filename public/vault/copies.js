@@ -1,17 +1,20 @@
 // @ts-check
 /**
- * Offline copies of vaults, which are kept in IndexedDB on this device. A copy has both of the vault's lists as the
- * server returned them, encrypted with the vault's key. Each copy is stored under a hash of the vault's ID, because the
- * ID itself is secret.
+ * Offline copies of vaults, which are kept in IndexedDB on this device. A copy has both of the vault's lists, encrypted
+ * with the vault's key. Each copy is stored under the vault's fingerprint, because its ID is secret.
  */
-import * as base64url from "./base64url.js";
 import * as gcm from "./gcm.js";
-import { hkdf } from "./hmac.js";
 
 /**
  * @typedef {import("./identity.js").Identity} Identity
  * @typedef {import("./server.js").Stored} Stored
- * @typedef {Record<"own" | "old", Stored[]>} Lists
+ *
+ * @typedef {object} Copy
+ * @property {Stored[]} own
+ * @property {Stored[]} old
+ * @property {number} [checkedAt] when the server last confirmed the entries, in milliseconds since the epoch
+ * @property {boolean} [hasMissing] whether the server lacked some of them then
+ * @property {import("./sealed.js").Notice} [ending] set once this device has learnt that the vault has ended
  */
 
 const DATABASE = "postern-vault";
@@ -19,38 +22,27 @@ const VERSION = 2;
 const STORE = "copies";
 const AAD = new TextEncoder().encode("postern vault copy");
 
-/** @param {Identity} identity @param {Lists} lists */
-export async function write(identity, lists) {
-  const sealed = await gcm.seal(identity.own.key, new TextEncoder().encode(JSON.stringify(lists)), AAD);
-  await put(await nameOf(identity), sealed);
+/** @param {Identity} identity @param {Copy} copy */
+export async function write({ own, fingerprint }, copy) {
+  const sealed = await gcm.seal(own.key, new TextEncoder().encode(JSON.stringify(copy)), AAD);
+  await run("readwrite", (store) => store.put(sealed, fingerprint));
 }
 
-/** Returns `null` if there is no copy of the vault. @param {Identity} identity @returns {Promise<Lists | null>} */
-export async function read(identity) {
-  const sealed = await get(await nameOf(identity));
-  const plain = sealed && (await gcm.open(identity.own.key, sealed, AAD));
+/** Returns `null` if there is no copy of the vault. @param {Identity} identity @returns {Promise<Copy | null>} */
+export async function read({ own, fingerprint }) {
+  const sealed = await run("readonly", (store) => store.get(fingerprint));
+  const plain = sealed && (await gcm.open(own.key, sealed, AAD));
   return plain ? JSON.parse(new TextDecoder().decode(plain)) : null;
 }
 
-/** Deletes the copy of one vault. @param {Identity} identity */
-export async function remove(identity) {
-  const name = await nameOf(identity);
-  await run("readwrite", (store) => store.delete(name));
-}
+/** Returns the fingerprints of the vaults that have a copy. @returns {Promise<string[]>} */
+export const fingerprints = () => run("readonly", (store) => store.getAllKeys());
+
+/** Deletes the copy of one vault. @param {string} fingerprint */
+export const remove = (fingerprint) => run("readwrite", (store) => store.delete(fingerprint));
 
 /** Deletes the offline copies of all vaults on this device. */
 export const clear = () => settled(indexedDB.deleteDatabase(DATABASE));
-
-/** @param {string} name */
-const get = (name) => run("readonly", (store) => store.get(name));
-
-/** @param {string} name @param {unknown} value */
-const put = (name, value) => run("readwrite", (store) => store.put(value, name));
-
-/** @param {Identity} identity */
-async function nameOf({ own }) {
-  return base64url.encode(await hkdf(new TextEncoder().encode(own.id), "postern vault copy", 16));
-}
 
 /**
  * Runs one request in a transaction of its own.

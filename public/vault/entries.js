@@ -24,7 +24,8 @@ import { open } from "./sealed.js";
  * @property {string} id empty in the old format
  * @property {number} [trashedOn] the day on which it was moved to the trash, in days since 1970
  * @property {Record<string, unknown>} [unknown] properties that a later version of Postern has written
- * @property {string} [previousSecret] set only on the marker of an unfinished replacement, which has no item
+ * @property {import("./sealed.js").Marker | import("./sealed.js").Notice} [special] set in place of an item if the
+ * entry says something about the vault itself
  */
 
 /**
@@ -44,8 +45,6 @@ export class Reader {
    * @type {Map<string, string>}
    */
   #keys = new Map();
-  /** @type {Map<string, number>} the last revision by id */
-  #revs = new Map();
 
   /** @param {Identity} identity */
   constructor(identity) {
@@ -53,39 +52,40 @@ export class Reader {
   }
 
   /**
-   * Decrypts both lists of a vault, and returns their entries sorted by issuer and then by account.
-   * @param {Stored[]} own
-   * @param {Stored[]} old
+   * Decrypts several states of a vault, such as the server's and the offline copy. Returns the entries of each state in
+   * their order, those of `open2fa` first.
+   * @param {Record<"own" | "old", Stored[]>[]} states
    */
-  async read(own, old) {
-    this.#cache = new Map([
-      ...own.map((item) => this.#open("own", item)),
-      ...old.map((item) => this.#open("old", item)),
-    ]);
-    return this.#markStale(await Promise.all(this.#cache.values())).sort(compare);
+  async read(states) {
+    const before = this.#cache;
+    this.#cache = new Map();
+    const open = (/** @type {"own" | "old"} */ format) => (/** @type {Stored} */ item) => {
+      const cacheKey = `${format} ${item.enc_secret} ${item.name}`;
+      const entry =
+        this.#cache.get(cacheKey) ?? before.get(cacheKey) ?? (format === "own" ? this.#own(item) : this.#old(item));
+      this.#cache.set(cacheKey, entry);
+      return entry;
+    };
+    const opened = states.map(({ own, old }) => Promise.all([...old.map(open("old")), ...own.map(open("own"))]));
+    return (await Promise.all(opened)).map((entries) => this.#markStale(entries));
   }
 
   /**
-   * Marks an entry as superseded if this tab has ever seen a later revision of it, or if it is a duplicate. An honest
-   * server only has the latest revision of each entry, so this exposes a server that replays old ones.
+   * Marks an entry as superseded if the list has a later revision of it, or if it is a duplicate. An honest server only
+   * has the latest revision of each entry, so this exposes a server that replays old ones.
    * @param {Entry[]} entries
    */
   #markStale(entries) {
-    for (const { id, rev } of entries) this.#revs.set(id, Math.max(rev, this.#revs.get(id) ?? 0));
+    const revs = new Map();
+    for (const { id, rev } of entries) revs.set(id, Math.max(rev, revs.get(id) ?? 0));
     const seen = new Set();
     return entries.map((entry) => {
-      if (!entry.id || (entry.rev === this.#revs.get(entry.id) && !seen.has(entry.id))) {
+      if (!entry.id || (entry.rev === revs.get(entry.id) && !seen.has(entry.id))) {
         seen.add(entry.id);
         return entry;
       }
       return { ...entry, key: this.#key(`blob ${entry.blob}`), item: null, otp: null, error: "superseded" };
     });
-  }
-
-  /** @param {"own" | "old"} format @param {Stored} item @returns {[mark: string, Promise<Entry>]} */
-  #open(format, item) {
-    const cacheKey = `${format} ${item.enc_secret} ${item.name}`;
-    return [cacheKey, this.#cache.get(cacheKey) ?? (format === "own" ? this.#own(item) : this.#old(item))];
   }
 
   /** @param {Stored} kept @returns {Promise<Entry>} */
@@ -94,7 +94,8 @@ export class Reader {
     try {
       const { v: _, id, rev, trashedOn, unknown, ...item } = await open(this.#identity.own, blob);
       const entry = { ...base, key: this.#key(`own ${id}`), error: null, rev, id, trashedOn, unknown };
-      if (item.type === "replacement") return { ...entry, item: null, otp: null, previousSecret: item.secret };
+      if (item.type === "replacement" || item.type === "notice")
+        return { ...entry, item: null, otp: null, special: item };
       return { ...entry, item, otp: item.type === "share" ? null : item };
     } catch (error) {
       return { ...base, key: this.#key(`blob ${blob}`), ...broken(error) };
@@ -129,7 +130,7 @@ function broken(error) {
 const COLLATOR = new Intl.Collator(undefined, { sensitivity: "accent", numeric: true });
 
 /** Sorts by issuer, then by account; unreadable entries come last. @param {Entry} a @param {Entry} b */
-function compare(a, b) {
+export function compare(a, b) {
   if (!a.item || !b.item) return Number(!a.item) - Number(!b.item);
   return COLLATOR.compare(a.item.issuer, b.item.issuer) || COLLATOR.compare(a.item.account, b.item.account);
 }

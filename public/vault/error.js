@@ -38,6 +38,17 @@ export class ApiError extends Error {
   }
 }
 
+/** The vault was deleted, or its secret was replaced. */
+export class Ended extends Error {
+  /** @param {import("./sealed.js").Notice} notice @param {string} fingerprint of the vault */
+  constructor({ event }, fingerprint) {
+    super(event);
+    this.name = "Ended";
+    this.event = event;
+    this.fingerprint = fingerprint;
+  }
+}
+
 /** Another device changed the entry first. The vault has been reloaded since. */
 export class Conflict extends Error {
   /** @param {boolean} gone whether the entry was removed */

@@ -4,13 +4,15 @@
  * ID (the "user hash") and an encryption key for each of the vault's two lists.
  */
 import * as base58 from "./base58.js";
+import * as base64url from "./base64url.js";
 import { InputError } from "./error.js";
 import { hkdf } from "./hmac.js";
 
 /**
  * The id of a list on the server, and the key to its entries. The key cannot be exported.
  * @typedef {{ id: string, key: CryptoKey }} ListKey
- * @typedef {{ uuid: string, own: ListKey, old: ListKey }} Identity `own`: for our `v2` entries; `old`: for those of `open2fa`
+ * @typedef {{ uuid: string, own: ListKey, old: ListKey, fingerprint: string }} Identity `own`: for our `v2` entries;
+ * `old`: for those of `open2fa`; `fingerprint`: names the vault, but gives no access to it, unlike the IDs of its lists
  */
 
 /**
@@ -62,7 +64,8 @@ export async function identify(text) {
     throw new InputError("mistyped", "uuid");
   const bytes = Uint8Array.from(hex.match(/../gu) ?? [], (pair) => Number.parseInt(pair, 16));
   const [own, old] = await Promise.all([deriveV2(bytes), deriveLegacy(bytes)]);
-  return { uuid: dashed(hex), own, old };
+  const fingerprint = base64url.encode(await hkdf(new TextEncoder().encode(own.id), "postern vault copy", 16));
+  return { uuid: dashed(hex), own, old, fingerprint };
 }
 
 /** @param {Uint8Array<ArrayBuffer>} bytes of the UUID */

@@ -1,23 +1,33 @@
 // @ts-check
 /**
- * Plans how to merge new entries into a vault. An entry with the same type and secret as an existing one is a
- * duplicate. It is not added again: its note, pin and tags are merged into the existing entry, which is also restored
- * if it is in the trash.
+ * Plans how to merge new entries into a vault. An entry that the vault already has is not added again, but is restored
+ * if it is in the trash. If the vault has the key with another name, other settings or without the note, the person
+ * chooses what happens.
  */
 import { isTrashed } from "./entries.js";
-import { checkItem, same } from "./otp.js";
+import { checkItem } from "./otp.js";
+import { ANNOTATIONS, annotate, differences, groupByKey } from "./sameness.js";
 import { fits } from "./sealed.js";
 
 /**
  * @typedef {import("./entries.js").Entry} Entry
  * @typedef {import("./otp.js").Item} Item
- * @typedef {"long-note" | "long-tags" | "old-format"} LossKind
+ * @typedef {import("./sameness.js").Aspect} Aspect
+ * @typedef {"long-note" | "long-tags"} LossKind
+ * @typedef {"both" | "update" | "keep"} Choice add the item as a second entry; give the vault's entry the item's name
+ * and settings, and add the item's annotations to it; or leave the vault as it is
+ * @typedef {{ entry: Entry & { item: Item }, item: Item, aspects: Aspect[] }} Match an item, and the vault's most similar
+ * entry with the same key
+ * @typedef {Match & { id: string, choices: Choice[], suggestion: Choice }} Question `id` stays the same for as long as
+ * both sides do
  *
  * @typedef {object} Plan
  * @property {Item[]} fresh the entries to add
- * @property {Map<Entry, Item>} updates the entries of the vault that leave the trash, or gain a note, a pin or tags
- * @property {{ kind: LossKind, item: Item }[]} losses the notes, pins and tags that the vault cannot hold
- * @property {Item[]} accepted the input without those notes, pins and tags
+ * @property {Map<Entry, Item>} updates the entries of the vault that change, or leave the trash
+ * @property {Entry[]} known the entries of the vault that stay as they are
+ * @property {Question[]} questions
+ * @property {{ kind: LossKind, item: Item }[]} losses the notes and tags that the vault cannot hold
+ * @property {Item[]} accepted the input without those notes and tags
  */
 
 /**
@@ -28,41 +38,34 @@ import { fits } from "./sealed.js";
 const REDUCTIONS = [[], ["long-tags"], ["long-note"], ["long-note", "long-tags"]];
 
 /** For each reason why an entry cannot be imported in full, the fields that are cleared. */
-const EMPTIED = {
-  "long-note": { note: "" },
-  "long-tags": { tags: [] },
-  "old-format": { note: "", pinned: false, tags: [] },
-};
+const EMPTIED = { "long-note": { note: "" }, "long-tags": { tags: [] } };
 
-/** @param {Item[]} items @param {readonly Entry[]} entries @returns {Plan} */
-export function planMerge(items, entries) {
-  const existing = byKey(entries);
-  /** @type {Map<string, Item>} */
-  const merged = new Map();
+/**
+ * @param {Item[]} given
+ * @param {readonly Entry[]} entries
+ * @param {ReadonlyMap<string, Choice>} [answers] by the IDs of the questions. The others get their suggestion.
+ * @returns {Plan}
+ */
+export function planMerge(given, entries, answers) {
   /** @type {Plan} */
-  const plan = { fresh: [], updates: new Map(), losses: [], accepted: [] };
-
-  for (const item of items) {
-    const entry = existing.get(keyOf(item));
-    const bare = without(item, ["old-format"]);
-    const target = merged.get(keyOf(item)) ?? entry?.item ?? bare;
-
-    /** @type {LossKind[]} */
-    const losses =
-      entry?.format === "old" && !same(item, bare)
-        ? ["old-format"]
-        : (REDUCTIONS.find((kinds) => fits(annotate(target, without(item, kinds)))) ?? []);
-    const accepted = without(item, losses);
-
+  const plan = { fresh: [], updates: new Map(), known: [], questions: [], losses: [], accepted: [] };
+  for (const item of given) {
+    const losses = REDUCTIONS.find((kinds) => fits(without(item, kinds))) ?? [];
     plan.losses.push(...losses.map((kind) => ({ kind, item })));
-    plan.accepted.push(accepted);
-    merged.set(keyOf(item), annotate(target, accepted));
+    plan.accepted.push(without(item, losses));
   }
 
-  for (const [key, item] of merged) {
-    const entry = existing.get(key);
-    if (!entry?.item) plan.fresh.push(item);
-    else if (isTrashed(entry) || !same(entry.item, item)) plan.updates.set(entry, item);
+  const items = withoutRepeats(plan.accepted);
+  const matches = match(items, entries);
+  for (const [index, item] of items.entries()) {
+    const found = matches.get(item);
+    const question = found && !isTrashed(found.entry) && found.aspects.length > 0 ? ask(found, index) : null;
+    if (question) plan.questions.push(question);
+    const answer = question && (question.choices.find((it) => it === answers?.get(question.id)) ?? question.suggestion);
+
+    if (!found || answer === "both") plan.fresh.push(item);
+    else if (answer === "update" || isTrashed(found.entry)) plan.updates.set(found.entry, updated(found));
+    else plan.known.push(found.entry);
   }
   return plan;
 }
@@ -70,43 +73,77 @@ export function planMerge(items, entries) {
 /** @param {Item} item @param {LossKind[]} losses */
 const without = (item, losses) => losses.reduce((rest, kind) => checkItem({ ...rest, ...EMPTIED[kind] }), item);
 
-/**
- * Returns `target` with the note, the pin and the tags of `source` added to its own.
- * @template {Item} T
- * @param {T} target
- * @param {import("./otp.js").Annotations} source
- */
-export function annotate(target, source) {
-  const note = joinNotes(target.note, source.note);
-  const pinned = target.pinned || source.pinned;
-  return /** @type {T} */ (checkItem({ ...target, note, pinned, tags: [target.tags, source.tags] }));
+/** @param {Aspect[]} aspects */
+const beyondAnnotations = (aspects) => aspects.filter((aspect) => !ANNOTATIONS.some((it) => it === aspect));
+
+/** Combines the items that differ at most in their annotations, as far as those fit. @param {Item[]} items */
+function withoutRepeats(items) {
+  /** @type {Item[]} */
+  const distinct = [];
+  for (const item of items) {
+    const position = distinct.findIndex(
+      (it) =>
+        it.secret === item.secret && beyondAnnotations(differences(it, item)).length === 0 && fits(annotate(it, item)),
+    );
+    const earlier = distinct[position];
+    if (earlier) distinct[position] = annotate(earlier, item);
+    else distinct.push(item);
+  }
+  return distinct;
 }
 
-/** Joins two notes with a blank line. If one already contains the other as whole lines, returns only the longer one. */
-export function joinNotes(first = "", second = "") {
-  const has = (/** @type {string} */ whole, /** @type {string} */ part) =>
-    part === "" || `\n${whole}\n`.includes(`\n${part}\n`);
-  if (has(first, second)) return first;
-  if (has(second, first)) return second;
-  return `${first}\n\n${second}`;
-}
-
-/** @param {Item} item */
-const keyOf = ({ type, secret }) => `${type} ${secret}`;
-
 /**
- * Indexes entries by their type and secret. If a vault has the same key twice, an entry outside the trash is preferred,
- * and then one in Postern's own format.
+ * Pairs items with entries that have the same key, the most similar first. Only one item can change an entry, so a file
+ * with two accounts that share a key never squeezes them into one. An entry in the trash comes back only for an item
+ * with its name and its settings.
+ * @param {Item[]} items
  * @param {readonly Entry[]} entries
  */
-function byKey(entries) {
-  const rank = (/** @type {Entry} */ entry) => (isTrashed(entry) ? 0 : entry.format === "old" ? 1 : 2);
-  /** @type {Map<string, Entry>} */
-  const found = new Map();
-  for (const entry of entries) {
-    if (!entry.item) continue;
-    const other = found.get(keyOf(entry.item));
-    if (!other || rank(entry) > rank(other)) found.set(keyOf(entry.item), entry);
+function match(items, entries) {
+  const twins = groupByKey(entries);
+  const pairs = items
+    .flatMap((item) =>
+      (twins.get(item.secret) ?? []).map((entry) => ({ entry, item, aspects: differences(entry.item, item) })),
+    )
+    .filter((pair) => !isTrashed(pair.entry) || (beyondAnnotations(pair.aspects).length === 0 && fits(updated(pair))));
+  const distance = (/** @type {Match} */ { entry, aspects }) =>
+    100 * beyondAnnotations(aspects).length + (isTrashed(entry) ? 10 : 0) + aspects.length;
+
+  /** @type {Map<Item, Match>} */
+  const matches = new Map();
+  const taken = new Set();
+  for (const pair of pairs.sort((a, b) => distance(a) - distance(b))) {
+    if (matches.has(pair.item) || (taken.has(pair.entry) && distance(pair) > 0)) continue;
+    matches.set(pair.item, pair);
+    taken.add(pair.entry);
   }
-  return found;
+  return matches;
+}
+
+/** Returns the entry as the choice `update` would leave it. @param {Match} match */
+function updated({ entry: { item: known }, item, aspects }) {
+  const { issuer, account } = aspects.includes("name") ? item : known;
+  const { note, tags, pinned } = known;
+  return annotate({ ...item, issuer, account, note, tags, pinned }, item);
+}
+
+/**
+ * Lists the possible choices, and suggests the one that loses nothing. Of two HOTP counters, that is the higher one,
+ * because the codes before it have been used.
+ * @param {Match} found
+ * @param {number} index of the item
+ * @returns {Question}
+ */
+function ask(found, index) {
+  const { entry, item, aspects } = found;
+  const canUpdate = entry.format === "own" && fits(updated(found));
+  const isSameAccount = beyondAnnotations(aspects).every((aspect) => aspect === "counter") || item.type === "share";
+  const isBehind = item.type === "hotp" && entry.item.type === "hotp" && item.counter < entry.item.counter;
+
+  return {
+    ...found,
+    id: `${index} ${entry.blob} ${entry.name}`,
+    choices: canUpdate ? ["both", "update", "keep"] : ["both", "keep"],
+    suggestion: !isSameAccount || !canUpdate ? "both" : isBehind ? "keep" : "update",
+  };
 }

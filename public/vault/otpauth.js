@@ -171,14 +171,14 @@ function decode(text) {
 
 /**
  * Writes a URI as `app/shared/core/src/factor/otpauth.rs` does: a literal colon between issuer and account, `%20` for a space,
- * and all parameters. Steam's codes are marked in both ways that apps read: by the type and by the encoder. The format
- * cannot express an account with a colon but no issuer, which is read back as issuer and account.
+ * and all parameters. Steam's codes are marked in both ways that apps read: by the type and by the encoder. An account
+ * with a colon but no issuer gets an empty issuer, so that it is not read back as issuer and account.
  * @param {Otp} otp
  */
 export function format(otp) {
   const issuer = encode(otp.issuer);
   const account = encode(otp.account);
-  const label = issuer ? `${issuer}:${account}` : account;
+  const label = issuer || otp.account.includes(":") ? `${issuer}:${account}` : account;
   const named = issuer ? `&issuer=${issuer}` : "";
   const factor = otp.type === "hotp" ? `counter=${otp.counter}` : `period=${otp.period}`;
   const encoder = otp.type === "steam" ? "&encoder=steam" : "";

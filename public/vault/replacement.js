@@ -9,19 +9,23 @@
  * that unlocks the new vault and finds the marker moves whatever has not been moved yet. So either the new secret
  * unlocks nothing and the old vault is untouched, or the new secret leads to all entries. The new secret is never
  * stored in the old vault.
+ *
+ * One request deletes the originals and leaves the notice that locks other devices. It fails if another device has
+ * changed the old vault since the entries were copied, and the move then starts again with that change.
  */
+import { Contents } from "./contents.js";
 import { ApiError } from "./error.js";
-import { newUuid } from "./identity.js";
-import { sealOld } from "./old.js";
+import { identify } from "./identity.js";
 import { same } from "./otp.js";
-import { seal } from "./sealed.js";
-import { Vault } from "./vault.js";
+import { annotate, isReadable } from "./sameness.js";
+import { fits } from "./sealed.js";
 
 /**
- * @typedef {import("./contents.js").Contents} Contents
+ * @typedef {import("./contents.js").Draft} Draft
  * @typedef {import("./entries.js").Entry} Entry
- * @typedef {import("./identity.js").Identity} Identity
+ * @typedef {Entry & { item: import("./otp.js").Item }} Readable
  * @typedef {import("./server.js").Server} Server
+ * @typedef {import("./vault.js").Vault} Vault
  */
 
 /**
@@ -32,52 +36,57 @@ import { Vault } from "./vault.js";
  */
 export function beginReplacement(vault, oldSecret) {
   return vault.withContents(async (contents) => {
-    if (contents.marker) return;
-    const marker = await seal(vault.identity.own, {
-      v: 2,
-      id: newUuid(),
-      rev: 1,
-      type: "replacement",
-      secret: oldSecret,
-    });
-    await contents.send("own", [{ enc_secret: marker }]);
+    if (!contents.marker) await contents.commit("own", { put: [{ item: { type: "replacement", secret: oldSecret } }] });
   });
 }
 
 /**
- * Moves the entries of the old vault into the new one. It copies them, reads the copies back, and deletes each original
- * that matches its copy. If it throws ApiError, it is safe to call again.
+ * Moves the entries of the old vault into the new one. It copies them, checks that the server has kept the copies, and
+ * then deletes the originals. If it throws ApiError, it is safe to call again.
  * @param {Vault} vault the vault of the new secret
  * @param {Server} server
- * @returns {Promise<{ previous: Identity, left: Entry[] } | null>} `left`: the entries that are still under the old
- * secret, because they cannot be read, do not fit, or were changed by another device. `null` if there is no marker.
+ * @returns {Promise<{ previous: string, left: readonly Entry[], isOvertaken: boolean } | null>} `previous`: the old
+ * secret. `left`: the entries that cannot be read, or that somebody has tampered with. `isOvertaken`: whether another
+ * device has deleted the old vault or moved it elsewhere first. `null` if there is no marker.
  */
 export function moveEntries(vault, server) {
   return vault.withContents(async (target) => {
-    const previousSecret = target.marker?.previousSecret;
-    if (!previousSecret) return null;
+    const { marker } = target;
+    if (marker?.special?.type !== "replacement") return null;
 
-    const source = await Vault.open(previousSecret, server);
-    let originals = [...source.trashed, ...source.newestFirst.reverse()];
+    const previous = marker.special.secret;
+    const successor = vault.identity.fingerprint;
+    const source = new Contents(await identify(previous), server);
+    await source.load();
+    if (source.ending && source.ending.successor !== successor) return { previous, left: [], isOvertaken: true };
+
+    const originals = source.oldestFirst.filter(isReadable);
+    const put = draftsFor(originals, target.entries);
+    const additions = put.own.filter(({ key }) => !key);
+    // In a full vault, the last entry does not fit because the marker uses up a slot. It has to wait for that slot.
+    const overflow = additions.length === target.roomIn("own") + 1 ? additions.at(-1) : undefined;
+    await target.commit("own", { put: put.own.filter((draft) => draft !== overflow) });
+    await target.commit("old", { put: put.old });
+
     const removeCopied = async () => {
       await target.load();
+      if (target.missing.length > 0) throw new ApiError("down");
       const copies = byMatchKey(target.entries);
-      const copied = originals.filter((entry) => isEqual(entry, copies.get(matchKeyOf(entry))));
-      originals = originals.filter((entry) => !copied.includes(entry));
-      await source.withContents((contents) => contents.remove(copied));
-    };
+      const isCopied = (/** @type {Readable} */ entry) =>
+        copies.get(matchKeyOf(entry))?.item.secret === entry.item.secret;
+      const copied = (/** @type {string} */ format) =>
+        source.entries.filter(isReadable).filter((entry) => entry.format === format && isCopied(entry));
 
-    const overflow = await copy(originals, target, vault.identity).catch(ignoreFullStorage);
+      if (source.ending) await source.commit("own", { remove: copied("own") });
+      else await source.end({ type: "notice", event: "replaced", successor }, copied("own"), copied("old").length > 0);
+      await source.commit("old", { remove: copied("old") });
+    };
     await removeCopied();
-    // In a full vault, one entry does not fit because the marker uses up a slot. Now that all other entries have moved,
-    // overwrite the marker with that entry.
-    if (overflow && target.marker) {
-      await target.put("own", target.marker.blob, overflow);
+    if (overflow) {
+      await target.commit("own", { put: [overflow], remove: [marker] });
       await removeCopied();
     }
-
-    await source.reload();
-    return { previous: source.identity, left: [...source.entries, ...source.trashed] };
+    return { previous, left: source.entries, isOvertaken: false };
   });
 }
 
@@ -85,57 +94,49 @@ export function moveEntries(vault, server) {
  * Deletes the marker. Call this only after the user has seen which entries were left behind.
  * @param {Vault} vault
  */
-export async function endReplacement(vault) {
-  await vault.withContents((contents) => contents.remove(contents.marker ? [contents.marker] : []));
+export function endReplacement(vault) {
+  return vault.withContents((contents) => contents.commit("own", { remove: contents.marker ? [contents.marker] : [] }));
 }
 
 /**
- * Copies into the new vault each readable entry that is not there yet, keeping its format. Existing copies are never
- * overwritten, because somebody who has the old secret can still tamper with the originals. Returns the first entry
- * that did not fit.
- * @param {Entry[]} originals
- * @param {Contents} target
- * @param {Identity} identity
+ * Returns what the new vault still needs of the originals, for each format.
+ * @param {Readable[]} originals
+ * @param {readonly Entry[]} entries of the new vault
  */
-async function copy(originals, target, { own, old }) {
-  const copies = byMatchKey(target.entries);
-  const inOwnFormat = [];
-  const forOpen2fa = [];
-  for (const entry of originals) {
-    const { item, format, name, id, rev, trashedOn, unknown } = entry;
-    if (!item || copies.has(matchKeyOf(entry))) continue;
-    if (format === "old") forOpen2fa.push({ enc_secret: await sealOld(old, item.secret), name });
-    else inOwnFormat.push({ enc_secret: await seal(own, { v: 2, id, rev, ...item, trashedOn, unknown }), name: null });
+function draftsFor(originals, entries) {
+  const copies = byMatchKey(entries);
+  /** @type {Record<"own" | "old", Draft[]>} */
+  const drafts = { own: [], old: [] };
+  for (const original of originals) {
+    const { item, format, name, id, rev, trashedOn, unknown } = original;
+    const copy = copies.get(matchKeyOf(original));
+    if (!copy) drafts[format].push({ item, name, id, rev, trashedOn, unknown });
+    else if (format === "own" && copy.item.secret === item.secret) drafts.own.push(...catchUp(copy, original));
   }
-
-  const [overflow] = inOwnFormat.splice(target.room);
-  await target.send("own", inOwnFormat);
-  await target.send("old", forOpen2fa);
-  return overflow;
+  return drafts;
 }
 
 /**
- * Ignores the error that the server's storage is full. Entries that do not fit stay in the old vault, and are reported
- * as left behind.
- * @param {unknown} error
+ * Brings a copy up to date if another device has changed the original since it was copied. The copy keeps its key and
+ * its note in any case, because somebody who has the old secret can still tamper with the originals.
+ * @param {Readable} copy
+ * @param {Readable} original
+ * @returns {Draft[]} nothing if the copy is up to date
  */
-function ignoreFullStorage(error) {
-  if (!(error instanceof ApiError && error.kind === "full")) throw error;
+function catchUp(copy, original) {
+  const [newer, older] = original.rev > copy.rev ? [original, copy] : [copy, original];
+  const withBothNotes = annotate(newer.item, { note: older.item.note });
+  const item = fits(withBothNotes) ? withBothNotes : { ...newer.item, note: copy.item.note };
+  if (same(item, copy.item) && newer.trashedOn === copy.trashedOn) return [];
+  return [{ ...copy, item, rev: Math.max(original.rev, copy.rev + 1), trashedOn: newer.trashedOn }];
 }
 
 /**
  * Returns the key that pairs an entry with its copy in the new vault. This is the entry's ID, or its secret in the
  * format of `open2fa`. Editing an entry changes neither.
- * @param {Entry} entry
+ * @param {Readable} entry
  */
-const matchKeyOf = ({ format, id, item }) => (format === "own" ? id : item?.secret);
+const matchKeyOf = ({ format, id, item }) => (format === "own" ? id : item.secret);
 
 /** @param {readonly Entry[]} entries */
-const byMatchKey = (entries) => new Map(entries.filter(({ item }) => item).map((entry) => [matchKeyOf(entry), entry]));
-
-/** @param {Entry} original @param {Entry | undefined} copy */
-function isEqual(original, copy) {
-  if (!original.item || !copy?.item) return false;
-  const restOf = (/** @type {Entry} */ { name, trashedOn, unknown }) => JSON.stringify([name, trashedOn, unknown]);
-  return same(original.item, copy.item) && restOf(original) === restOf(copy);
-}
+const byMatchKey = (entries) => new Map(entries.filter(isReadable).map((entry) => [matchKeyOf(entry), entry]));

@@ -13,6 +13,8 @@ import { checkItem } from "./otp.js";
  * @typedef {import("./otp.js").Item} Item
  * @typedef {{ type: "replacement", secret: string }} Marker says that entries are still to be moved here from the vault
  * with this secret (see `replacement.js`)
+ * @typedef {{ type: "notice", event: (typeof EVENTS)[number], successor?: string }} Notice says why the vault has no
+ * entries. `successor` is the fingerprint of the vault to which they have moved.
  *
  * @typedef {object} Header
  * @property {2} v
@@ -21,11 +23,13 @@ import { checkItem } from "./otp.js";
  * @property {number} [trashedOn] the day on which the entry was moved to the trash, in days since 1970
  * @property {Record<string, unknown>} [unknown] the members that a later version has written, which must not be lost
  *
- * @typedef {(Item | Marker) & Header} Entry
+ * @typedef {(Item | Marker | Notice) & Header} Entry
  */
 
 const ENCODER = new TextEncoder();
 const DECODER = new TextDecoder();
+
+const EVENTS = /** @type {const} */ (["emptied", "deleted", "replaced"]);
 
 const PREFIX = "v2.";
 /** The size of the smallest possible blob in bytes: a nonce and an authentication tag. */
@@ -98,12 +102,13 @@ function aad(own) {
   return ENCODER.encode(own.id);
 }
 
-/** Returns an entry as JSON in UTF-8. @param {Header & import("./otp.js").Fields} entry */
+/** Returns an entry as JSON in UTF-8. @param {Header & import("./otp.js").Fields & Partial<Omit<Notice, "type">>} entry */
 function encode(entry) {
   const { id, rev, type, issuer, account, secret, algorithm, digits, note, pinned, tags, trashedOn, unknown } = entry;
   const factor = type === "hotp" ? { counter: entry.counter } : { period: entry.period };
   const item = { type, issuer, account, secret, algorithm, digits, ...factor, note, pinned, tags };
-  return ENCODER.encode(JSON.stringify({ v: 2, id, rev, ...item, del: trashedOn, ...unknown }));
+  const notice = { event: entry.event, successor: entry.successor };
+  return ENCODER.encode(JSON.stringify({ v: 2, id, rev, ...item, ...notice, del: trashedOn, ...unknown }));
 }
 
 /**
@@ -116,6 +121,8 @@ function read(json) {
     if (v !== 2 || !UUID.test(id) || !Number.isSafeInteger(rev) || rev < 1) throw new InputError("content");
     if (fields.type === "replacement" && UUID.test(fields.secret))
       return { v, id, rev, type: "replacement", secret: fields.secret };
+    if (fields.type === "notice" && EVENTS.includes(fields.event))
+      return { v, id, rev, type: "notice", event: fields.event, successor: fields.successor };
 
     /** @type {Entry} */
     const entry = { v, id, rev, ...checkItem(fields) };

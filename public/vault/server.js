@@ -8,11 +8,16 @@ import { ApiError } from "./error.js";
 
 /**
  * @typedef {{ enc_secret: string, name: string | null }} Stored an entry as the server stores it
- * @typedef {{ enc_secret: string, name?: string | null }} Upload
+ * @typedef {{ version: string | null, items: Stored[] }} List `version` changes whenever the items do
+ * @typedef {{ replace: { position: number, entry: Stored }[], remove: number[], add: Stored[] }} Changes `remove` has
+ * positions
  */
 
+/** What the server has under a user hash that it does not know. @type {List} */
+export const NO_LIST = { version: null, items: [] };
+
 /** Request timeout in seconds. */
-const TIMEOUT = 30;
+const TIMEOUT = 60;
 
 export class Server {
   #fetch;
@@ -30,6 +35,7 @@ export class Server {
 
   /** The seconds to add to the device's clock to get the server's time. */
   get offset() {
+    this.#clock.follow();
     return this.#clock.offset;
   }
 
@@ -39,92 +45,83 @@ export class Server {
   }
 
   /**
-   * Fetches the encrypted entries of the list with this user hash. Returns an empty array if the server has no such
-   * list.
+   * Fetches the list with this user hash. Returns `known` itself if the list has not changed.
    * @param {string} hash
-   * @returns {Promise<Stored[]>}
+   * @param {List} [known]
+   * @param {number} [patience] how many seconds to wait for the response to begin
+   * @returns {Promise<List>}
    */
-  async list(hash) {
-    const response = await this.#request("GET", hash, undefined, [404]);
-    return response.status === 404 ? [] : parseList(await body(response));
-  }
-
-  /** @param {string} hash @param {Upload[]} totps @returns {Promise<Stored[]>} all entries of the list */
-  async add(hash, totps) {
-    return parseList(await body(await this.#request("POST", hash, { totps })));
+  async list(hash, known = NO_LIST, patience = TIMEOUT / 2) {
+    const headers = { "x-user-hash": hash, ...(known.version && { "if-none-match": `"${known.version}"` }) };
+    const { response, json } = await this.#send({ method: "GET", headers }, patience);
+    // Go by the problem's type, because a proxy may answer 404 too, while the portal is down.
+    if (json.type === "urn:postern:no-vault") return NO_LIST;
+    if (response.status === 304) return known;
+    if (!response.ok) throw toError(response, json);
+    return json.version === known.version && known.version ? known : parseList(json);
   }
 
   /**
-   * Replaces the blob `replaces` with `enc_secret` on the server. Returns `false` if the old blob no longer exists.
+   * Makes all changes or none, and returns the new list. Returns `null` if the server's list is not `known` any more.
    * @param {string} hash
-   * @param {string} replaces
-   * @param {string} enc_secret
-   * @param {string | null} [name]
+   * @param {List} known
+   * @param {Changes} changes
+   * @returns {Promise<List | null>}
    */
-  async replace(hash, replaces, enc_secret, name = null) {
-    const response = await this.#request("PUT", hash, { replaces, enc_secret, name }, [409]);
-    return response.ok;
-  }
+  async change(hash, known, changes) {
+    const headers = { "x-user-hash": hash, "content-type": "application/json" };
+    const body = JSON.stringify({ version: known.version, ...changes });
+    const { response, json } = await this.#send({ method: "PATCH", headers, body }, TIMEOUT);
+    if (json.type === "urn:postern:vault-changed") return null;
+    if (!response.ok) throw toError(response, json);
+    if (json.version === null) return NO_LIST;
+    if (typeof json.version !== "string") throw new ApiError("down");
 
-  /** @param {string} hash @param {Upload[]} totps @returns {Promise<number>} how many existed */
-  async remove(hash, totps) {
-    const { deleted } = await body(await this.#request("DELETE", hash, { totps }));
-    if (typeof deleted !== "number") throw new ApiError("down");
-    return deleted;
-  }
-
-  /**
-   * @param {string} method
-   * @param {string} hash
-   * @param {unknown} json
-   * @param {number[]} expected error statuses that the caller handles
-   */
-  async #request(method, hash, json, expected = []) {
-    /** @type {Record<string, string>} */
-    const headers = { accept: "application/json", "x-user-hash": hash };
-    if (json !== undefined) headers["content-type"] = "application/json";
-    const response = await this.#send({ method, headers, body: json === undefined ? null : JSON.stringify(json) });
-    if (!response.ok && !expected.includes(response.status)) throw await toError(response);
-    return response;
+    const items = [...known.items];
+    for (const { position, entry } of changes.replace) items[position] = entry;
+    const removed = new Set(changes.remove);
+    return { version: json.version, items: [...items.filter((_, position) => !removed.has(position)), ...changes.add] };
   }
 
   /**
    * Sends a request. It includes the session cookie, because a portal may allow only accounts to create vaults.
-   * @param {RequestInit} request
+   * @param {{ method: string, headers: Record<string, string>, body?: string }} request
+   * @param {number} patience how many seconds to wait for the response to begin
+   * @returns {Promise<{ response: Response, json: any }>} `json` is an empty object if the body is not JSON
    */
-  async #send(request) {
-    const sent = Date.now();
-    // Browsers from before 2022 lack `AbortSignal.timeout`, so their own default timeout applies.
-    const signal = AbortSignal.timeout?.(TIMEOUT * 1000) ?? null;
+  async #send(request, patience) {
+    const controller = new AbortController();
+    const abortAfter = (/** @type {number} */ seconds) => setTimeout(() => controller.abort(), seconds * 1000);
+    const sent = performance.now();
+    let timer = abortAfter(patience);
     try {
       const response = await this.#fetch(`${this.#base}/totps`, {
         ...request,
-        signal,
+        headers: { accept: "application/json", ...request.headers },
+        signal: controller.signal,
         credentials: "same-origin",
         cache: "no-store",
         redirect: "error",
       });
-      this.#clock.sample(response.headers.get("date"), sent, Date.now());
-      return response;
+      clearTimeout(timer);
+      timer = abortAfter(TIMEOUT);
+
+      this.#clock.follow();
+      this.#clock.sample(response.headers.get("date"), Date.now() - (performance.now() - sent), Date.now());
+      return { response, json: (await response.json().catch(() => null)) ?? {} };
     } catch {
       throw new ApiError("offline");
+    } finally {
+      clearTimeout(timer);
     }
   }
 }
 
-/** @param {Response} response @returns {Promise<any>} */
-async function body(response) {
-  try {
-    return (await response.json()) ?? {};
-  } catch {
-    throw new ApiError("down");
-  }
-}
-
-/** @param {any} answer @returns {Stored[]} */
-function parseList({ totps }) {
-  if (!Array.isArray(totps) || totps.some((item) => typeof item?.enc_secret !== "string")) throw new ApiError("down");
-  return totps.map(({ enc_secret, name }) => ({ enc_secret, name: text(name) }));
+/** @param {any} answer @returns {List} */
+function parseList({ totps, version }) {
+  const isList = Array.isArray(totps) && totps.every((item) => typeof item?.enc_secret === "string");
+  if (!isList || typeof version !== "string") throw new ApiError("down");
+  return { version, items: totps.map(({ enc_secret, name }) => ({ enc_secret, name: text(name) })) };
 }
 
 /** @param {unknown} value */
@@ -132,14 +129,11 @@ function text(value) {
   return typeof value === "string" ? value : null;
 }
 
-/** @param {Response} response */
-async function toError(response) {
-  if (response.status === 507) return new ApiError("full");
-  if (response.status === 429)
-    return new ApiError("busy", { wait: Number(response.headers.get("retry-after")) || null });
-  if (response.status >= 500) return new ApiError("down");
-  const { type, detail } = await body(response).catch(() => ({}));
-  if (type === "urn:postern:too-many-entries") return new ApiError("full");
+/** @param {Response} response @param {any} problem */
+function toError({ status, headers }, { type, detail }) {
+  if (status === 507 || type === "urn:postern:too-many-entries") return new ApiError("full");
+  if (status === 429) return new ApiError("busy", { wait: Number(headers.get("retry-after")) || null });
+  if (status >= 500 || status === 404) return new ApiError("down");
   if (type === "urn:postern:account-required") return new ApiError("account-required");
   return new ApiError("refused", { type: text(type), detail: text(detail) });
 }

@@ -101,16 +101,20 @@ test("request takes the share that its owner picks, and asks even if the vault i
   const [bankShare] = await split(visitor, "Bank");
   await vault.open();
   await vault.create();
+  await vault.add({ key: KEY, issuer: "Dropbox" });
+  await vault.expectStatus("Added");
   await split(visitor);
   await page.getByRole("button", { name: "Keep my share in my vault" }).click();
   await vault.expectStatus("Choose your name first");
   await quorum.keep("Ada");
   await vault.unlockAgain();
-  await vault.clickButton("Use the empty vault anyway");
+  await expect(page.locator("[data-keep-confirm]")).toContainText("This vault has: Dropbox");
+  await page.locator("[data-keep-yes]").click();
   await expect(quorum.cards.filter({ hasText: "In your vault" })).toHaveText([/Ada/u]);
   await vault.open();
   await vault.add({ key: bankShare });
   await vault.expectStatus("Added your share.");
+  await expect(vault.row("Bank")).toContainText(bankShare.slice(0, 8));
 
   await vault.followLink("Request a code", vault.row("Bank"));
   await page.getByLabel("Reason").press("Enter");
@@ -120,6 +124,6 @@ test("request takes the share that its owner picks, and asks even if the vault i
   await quorumRequest.open();
   await vault.clickButton("Use it from there");
   await vault.unlockAgain();
-  await quorumRequest.press("Registrar · Ada · Share 1");
+  await quorumRequest.press(/^Registrar · Ada · Share 1 · [A-Z2-7]{8}$/u);
   await expect(page.getByText("The code for Registrar will appear here")).toBeVisible();
 });

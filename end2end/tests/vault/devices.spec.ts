@@ -150,7 +150,7 @@ test("offline copy shows codes without a network and is deleted at sign-out", as
   monitor.allowLostResponses();
   await context.setOffline(true);
   await page.reload();
-  await vault.expectStatus("We can’t reach the server.", "offline copy on this device");
+  await expect(vault.notices).toContainText(/We can’t reach the server\. You’re seeing a copy from \d+ \w+ 20\d\d/);
   await expect(vault.rows).toHaveCount(2);
   const github = new TotpApp(KEY);
   await vault.expectCode("GitHub", github);
@@ -169,7 +169,7 @@ test("offline copy shows codes without a network and is deleted at sign-out", as
   await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([expect.not.stringMatching(before ?? "")]);
   await context.setOffline(true);
   await page.reload();
-  await vault.expectStatus("Der Server ist nicht erreichbar.");
+  await expect(vault.notices).toContainText("Der Server ist nicht erreichbar.");
   await context.setOffline(false);
 
   await account.open();
@@ -208,7 +208,7 @@ test(
     await page.context().setOffline(true);
     await page.reload();
     await vault.clickButton("Unlock with your passkey");
-    await vault.expectStatus("We can’t reach the server.");
+    await expect(vault.notices).toContainText("We can’t reach the server.");
     await expect(vault.row("GitHub")).toBeVisible();
 
     await page.context().setOffline(false);

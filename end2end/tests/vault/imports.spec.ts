@@ -191,7 +191,7 @@ test("encrypted export works without a network", { tag: "@slow" }, async ({ visi
   // Empties the HTTP cache, so that every file must come from the service worker.
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   await page.reload();
-  await vault.expectStatus("We can’t reach the server.");
+  await expect(vault.notices).toContainText("We can’t reach the server.");
 
   await Promise.all([page.waitForEvent("download"), startEncryptedExport(visitor)]);
 

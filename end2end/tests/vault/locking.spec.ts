@@ -223,7 +223,6 @@ test(
     await vault.create();
     await vault.lock();
     await vault.openWith(secret);
-    await vault.clickButton("Use the empty vault anyway");
     await expect(vault.dialog.getByLabel("Setup key")).toHaveValue(KEY);
   },
 );

@@ -16,7 +16,7 @@ test(
     ];
     await vault.open();
     await vault.create();
-    await vault.add({ key: KEY, issuer: "Shop" });
+    await vault.add({ key: KEY, issuer: "Shop", account: "ada" });
     await vault.expectStatus("Added");
 
     await vault.importLinks(["url,username,password,totp,extra,name,grouping,fav", ...rows].join("\n"));
@@ -26,7 +26,8 @@ test(
       /^Passwords.*Shop: ada$/,
     ]);
     await expect(vault.dialog.locator("[data-omissions]").getByRole("listitem").first()).toBeInViewport();
-    await expect(vault.dialog).toContainText("1 entry in your vault will gain a note, tags or a pin.");
+    await expect(vault.dialog).toContainText("The new entry has another note.");
+    await expect(vault.dialog).toContainText("1 entry in your vault will be updated.");
     await expect(page.locator("li.vault-row")).toHaveCount(1);
 
     await vault.submitImport();
@@ -58,6 +59,10 @@ test(
     await vault.clickButton("Add");
     await expect(vault.row("Shop").getByRole("img", { name: "Has a note" })).toBeVisible();
 
+    await vault.edit("Shop");
+    await vault.showNote();
+    await note.fill(NOTE);
+
     const { vault: phone } = await newVisitor();
     await phone.open();
     await phone.openWith(secret);
@@ -67,9 +72,6 @@ test(
     await phone.clickButton("Save");
     await phone.expectStatus("Saved");
 
-    await vault.edit("Shop");
-    await vault.showNote();
-    await note.fill(NOTE);
     await vault.clickButton("Save");
     await vault.expectStatus("This entry was changed on another device.");
     await expect(note).toHaveValue(`from the phone\n\n${NOTE}`);

@@ -29,6 +29,8 @@ test(
     await vault.add({ key: SECRET, issuer: ISSUER, account: ACCOUNT });
     await vault.expectStatus("Added");
     await vault.add({ key: SECRET, issuer: TOKEN, account: ACCOUNT, type: "hotp", counter: 3 });
+    await vault.expectStatus("Your vault already has this setup key");
+    await vault.clickButton("Add");
     await vault.expectStatus("Added");
     await vault.clickButton(`Next code for ${TOKEN}`);
     await vault.edit(ISSUER);
@@ -246,6 +248,7 @@ test(
     let response = () => {};
     const intercepted = new Promise<void>((onIntercept) => {
       void page.route("**/api/v1/vault/totps", async (route) => {
+        if (route.request().method() === "GET") return route.continue();
         onIntercept();
         await new Promise<void>((resume) => (response = resume));
         await route.continue();
@@ -265,11 +268,9 @@ test(
     }, ISSUER);
     response();
 
-    // The page ignores other actions until the first one has ended.
-    await expect(async () => {
-      await vault.openWith("mine");
-      await expect(vault.message).toContainText("That’s not a vault secret.", { timeout: 500 });
-    }).toPass();
+    // Unlocking waits until the deletion has ended.
+    await vault.openWith("mine");
+    await vault.expectStatus("That’s not a vault secret.");
     expect(await shown.evaluate(({ name }) => name)).toBe(false);
   },
 );

@@ -37,10 +37,7 @@ test("trashed entry outlasts a year, and only an unlock deletes it", async ({ vi
   await expect(page.getByText("The trash is empty.")).toBeVisible();
 });
 
-test("replaced secret keeps the codes, and the old one finds an empty vault in every way", async ({
-  visitor,
-  newVisitor,
-}) => {
+test("replaced secret keeps the codes, and the old one says that it was replaced", async ({ visitor, newVisitor }) => {
   const { vault, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   await visitor.signInByEmail();
@@ -68,15 +65,14 @@ test("replaced secret keeps the codes, and the old one finds an empty vault in e
   await vault.clickButton("Unlock with your passkey");
   expect(await vault.readSecret()).toBe(secret);
 
-  await otherDevice.add({ key: "MZXW6YTBOJTG633C", issuer: "Too late" });
-  await otherDevice.expectStatus("Its secret may have been replaced");
+  await otherDevice.reload();
   await otherDevice.expectLocked();
   await otherDevice.openWith(oldSecret);
-  await otherDevice.expectStatus("Nothing is stored under this secret.", "If you have replaced your secret");
+  await otherDevice.expectStatus("This vault’s secret was replaced.");
 });
 
 test(
-  "replacement whose tab is closed at any request is finished by the next unlock",
+  "replacement whose tab is closed at any write is finished by the next unlock",
   SLOW,
   async ({ newVisitor, monitor, portal }) => {
     monitor.allowLostResponses();
@@ -104,7 +100,7 @@ test(
       if (await nothing.isVisible()) await next.openWith(oldSecret);
       else await next.clickButton("Done");
       await expect(next.rows, `request ${last}`).toHaveText([/Game/, /GitHub/]);
-      await nextPage.close();
+      await nextPage.goto("about:blank");
       // The portal lets a network create only ten vaults an hour.
       portal.clock.advance(3600);
     }
@@ -149,7 +145,8 @@ test(
 
     await vault.expectStatus("Your vault was deleted.");
     await vault.openWith(secret);
-    await vault.expectStatus("Nothing is stored under this secret.");
+    await vault.expectStatus("This vault was deleted.");
+    await expect(vault.message.getByRole("button")).toHaveCount(0);
     monitor.allowLostResponses();
     await page.context().setOffline(true);
     await vault.openWith(secret);
@@ -169,11 +166,12 @@ async function createVault({ vault }: Visitor, offer?: "accept"): Promise<string
   return secret;
 }
 
-/** Lets a number of requests pass. The next one reaches the server, but the page never gets its answer. */
+/** Lets a number of writes pass. The next one reaches the server, but the page never gets its answer. */
 function interruptAt(page: Page, last: number): Promise<void> {
   let count = 0;
   return new Promise((resolve) => {
     void page.route(API, async (route) => {
+      if (route.request().method() === "GET") return route.continue();
       const position = count++;
       if (position < last) await route.continue();
       if (position === last) await route.fetch().then(() => resolve());
@@ -187,6 +185,7 @@ test("secret is not replaced once another device has moved the entries away", SL
   const { vault: otherDevice } = await newVisitor();
   await otherDevice.open();
   await otherDevice.openWith(secret);
+  await otherDevice.stopBackgroundChecks();
   await otherDevice.chooseNewSecret();
   await vault.chooseNewSecret();
   await vault.clickButton("Replace secret", vault.dialog);
@@ -194,7 +193,7 @@ test("secret is not replaced once another device has moved the entries away", SL
 
   await otherDevice.clickButton("Replace secret", otherDevice.dialog);
 
-  await otherDevice.expectStatus("This vault is empty.");
+  await otherDevice.expectStatus("This vault’s secret was replaced.");
 });
 
 test("passkey that a passer-by adds after a replacement is not offered the new secret", SLOW, async ({ visitor }) => {

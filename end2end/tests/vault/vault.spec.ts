@@ -127,6 +127,8 @@ test("current code can be copied, and the next one appears shortly before it exp
 
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada", period: 15 });
   await vault.expectStatus("Added");
+  // Otherwise the page would ask the server for the time.
+  await vault.stopBackgroundChecks();
 
   // TOTP is HOTP with the time step as the counter (RFC 6238, section 4.2).
   const step = Math.floor(Date.now() / 15_000) + 4;
@@ -193,7 +195,7 @@ test(
     const other = await newVisitor();
     await other.vault.open();
     await other.vault.openWith(id);
-    await expect(other.vault.row("GitHub")).toBeVisible();
+    await other.vault.edit("GitHub");
 
     await vault.edit("GitHub");
     await vault.dialog.getByLabel("Service").fill("Forge");
@@ -201,12 +203,10 @@ test(
     await vault.expectStatus("Saved");
     await expect(vault.row("Forge")).toBeVisible();
 
-    await other.vault.edit("GitHub");
     await other.vault.dialog.getByLabel("Service").fill("Mine");
     await other.vault.clickButton("Save", other.vault.dialog);
     await other.vault.expectStatus("This entry was changed on another device.");
-    await expect(other.vault.dialog.getByLabel("Service")).toHaveValue("Forge");
-    await other.vault.dialog.getByLabel("Service").fill("Mine");
+    await expect(other.vault.dialog.getByLabel("Service")).toHaveValue("Mine");
     await other.vault.clickButton("Save", other.vault.dialog);
     await other.vault.expectStatus("Saved");
     await expect(other.vault.row("Mine")).toBeVisible();
@@ -261,7 +261,6 @@ test(
       },
       { staysAway: true },
     );
-    await vault.clickButton("Refresh");
     await vault.goTo("trash");
     await vault.clickButton("Restore Token");
     await vault.expectStatus("Restored");

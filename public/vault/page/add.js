@@ -1,14 +1,17 @@
 // @ts-check
 /** The dialog for a new entry. Its key or share is typed, pasted, or read from a picture or with the camera. */
 import { InputError } from "../error.js";
-import { annotate } from "../merge.js";
+import { planMerge } from "../merge.js";
 import { isMigration, isUri, parse } from "../otpauth.js";
-import { dialog, input, onPress } from "./dom.js";
+import { annotate, differences } from "../sameness.js";
+import { closeSignal, dialog, input, onPress, query } from "./dom.js";
 import { erase } from "./erase.js";
 import * as fields from "./fields.js";
 import * as importing from "./import-entries.js";
 import { clearMessages, notify } from "./messages.js";
 import { accepted, textIn } from "./picture.js";
+import { Questions } from "./questions.js";
+import { nameOf } from "./row.js";
 import { withVault } from "./session.js";
 
 /** @typedef {import("../otp.js").Item} Item */
@@ -22,10 +25,19 @@ const SAMPLE = "otpauth://totp/Example:ada@example.org?secret=GEZDGNBVGY3TQOJQGE
  */
 const isMeantAsShare = (text) => !isUri(text) && /[$\uff04\ufe69]/u.test(text);
 
+const modal = dialog("add");
+const questions = new Questions(modal);
+
+/** The link or the share from which the form was last filled in. @type {Item | null} */
+let filledFrom = null;
+
+/** Stands for one use of the dialog, in which a second submission is a double click. */
+let opening = {};
+
 export function open() {
-  if (dialog("add").open) return;
+  if (modal.open) return;
   clearMessages();
-  dialog("add").showModal();
+  modal.showModal();
   input("add-key").focus();
 }
 
@@ -33,11 +45,19 @@ export function open() {
 async function onKeyChange() {
   const key = input("add-key").value;
   if (isMigration(key)) return withVault(() => importAll(key));
-  if (!isUri(key) && !isMeantAsShare(key)) return fields.useCodeSettings("add");
+  if (!isUri(key) && !isMeantAsShare(key)) return useOwnSettings(key);
 
   // Ignore errors here. They are reported when the form is submitted.
   const item = await readKey(key).catch(() => null);
   if (item && input("add-key").value === key) fill(item);
+}
+
+/** Keeps a key that replaces a link from inheriting the link's settings, which are out of sight. @param {string} key */
+function useOwnSettings(key) {
+  fields.useCodeSettings("add");
+  if (!filledFrom || key.trim() === filledFrom.secret) return;
+  fields.fill("add", { ...typedNames({ issuer: "", account: "" }), ...fields.readAnnotations("add") });
+  filledFrom = null;
 }
 
 /** Reads a link or a share. @param {string} text @returns {Promise<Item>} */
@@ -47,33 +67,75 @@ async function readKey(text) {
   const { read } = await import("../../quorum/share.js");
   const share = await read(text);
   if (!share) throw new InputError("share");
-  const [issuer, account] = [input("add-issuer").value || share.purpose, input("add-account").value];
-  return { type: "share", issuer, account, secret: share.line };
+  return { type: "share", issuer: share.purpose, account: "", secret: share.line };
 }
 
 /**
  * Returns the entry that the user has entered in the form.
  * @returns {Promise<Item>}
  */
-export async function readForm() {
+async function readForm() {
   const key = input("add-key").value.trim();
   if (key === "") throw new InputError("missing");
-  return isUri(key) || isMeantAsShare(key) ? withTypedAnnotations(await readKey(key)) : fields.read("add", key);
+  return isUri(key) || isMeantAsShare(key) ? withTyped(await readKey(key)) : fields.read("add", key);
+}
+
+/** Returns the names that the user has typed, and otherwise these. @param {{ issuer: string, account: string }} names */
+function typedNames(names) {
+  const typed = (/** @type {"issuer" | "account"} */ field) => {
+    const { value } = input(`add-${field}`);
+    return (value !== filledFrom?.[field] && value.trim()) || names[field];
+  };
+  return { issuer: typed("issuer"), account: typed("account") };
 }
 
 /**
- * Adds the note, pin and tags that were typed into the form to an entry that was read from a link or a share.
+ * Gives an entry that was read from a link or a share the names, note, pin and tags that were typed into the form.
  * @param {Item} item
  */
-const withTypedAnnotations = (item) => annotate(item, fields.readAnnotations("add"));
+const withTyped = (item) => annotate({ ...item, ...typedNames(item) }, fields.readAnnotations("add"));
 
-export const isForOpen2fa = () => input("add-old").checked && !input("add-old").closest("[hidden]");
+/**
+ * Adds the entry in the form to the vault. If the vault has its key already, but differently, the form asks first.
+ * @param {(entry: import("../vault.js").Entry) => void} onAdded
+ */
+export function submit(onAdded) {
+  // Read the form now, because the user may close the dialog while earlier changes are still being saved.
+  const reading = Promise.allSettled([readForm()]);
+  const old = input("add-old").checked && !input("add-old").closest("[hidden]");
+  const [{ answers }, closing] = [questions, closeSignal(modal)];
 
-export function clear() {
+  return withVault(async (vault) => {
+    const [read] = await reading;
+    if (read.status === "rejected") throw read.reason;
+    const item = read.value;
+    const { added, restored, updated } = await vault.add([item], { old, answers }).catch((error) => {
+      if (error instanceof InputError && error.code === "differs" && !closing.aborted) {
+        questions.show(planMerge([item], vault.all).questions);
+        questions.focus();
+      }
+      throw error;
+    });
+
+    const twins = vault.entries.filter((entry) => entry.item?.secret === item.secret);
+    const entry = added[0] ?? twins.find((it) => it.item && differences(it.item, item).length === 0) ?? twins[0];
+    if (!closing.aborted) modal.close();
+    if (!entry) return;
+    onAdded(entry);
+    const addedMessage = item.type === "share" ? "added-share" : "added";
+    notify(added[0] ? addedMessage : restored ? "restored" : updated ? "changed" : "known", { name: nameOf(entry) });
+  }, opening);
+}
+
+function clear() {
   erase(input("add-key"));
   input("add-picture").value = "";
   input("add-old").checked = false;
+  query(HTMLDetailsElement, "details", modal).open = false;
   fields.clear("add");
+  questions.show([]);
+  filledFrom = null;
+  opening = {};
 }
 
 /** @param {Blob} picture */
@@ -102,17 +164,23 @@ async function readCode(text) {
 /** @param {Item} item */
 function fill(item) {
   input("add-key").value = item.secret;
-  fields.fill("add", withTypedAnnotations(item));
+  fields.fill("add", withTyped(item));
+  filledFrom = item;
+  questions.show([]);
 }
 
 /** Opens the import dialog for an export of Google Authenticator. @param {string} link */
 async function importAll(link) {
-  clear();
   importing.open();
   await importing.readLinks([link]);
 }
 
 fields.watch("add");
+modal.addEventListener("close", clear);
+// An answer was given for the entry as it was then.
+modal.addEventListener("input", ({ target }) => {
+  if (target instanceof Element && !target.closest("[data-questions]")) questions.show([]);
+});
 onPress("scan-key", () => withVault(scan));
 onPress("sample-key", () => {
   fill(parse(SAMPLE));

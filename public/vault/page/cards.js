@@ -8,8 +8,8 @@ import { hasPasskey } from "./remembered.js";
 import { local } from "./storage.js";
 
 /**
- * The name of a flag in local storage, which records that a vault has been unlocked in this browser. It reveals nothing
- * else.
+ * The name of a flag in local storage, which records that a vault has been unlocked in this browser. It is `false` if
+ * that vault has since been deleted, and reveals nothing else.
  */
 const USED = "used";
 
@@ -19,11 +19,17 @@ export function expectVault(isUsed) {
   else local.remove(USED);
 }
 
+/** Keeps the page from saying that the vault is locked, although a passkey may still be linked to it. */
+export function noteDeleted() {
+  local.write(USED, false);
+}
+
 /**
  * Chooses the card to show first. It is `passkey` if this browser remembers a passkey, `secret` if a vault has been
  * used here or the page is offline, and otherwise `begin`.
  */
 export function likelyCard() {
+  if (local.read(USED) === false) return "begin";
   if (hasPasskey()) return "passkey";
   return local.read(USED) || document.querySelector("[data-is-offline]") ? "secret" : "begin";
 }
@@ -32,6 +38,11 @@ export function likelyCard() {
 export function showCard(card) {
   showOnly(document, "data-if-passkey", hasPasskey() ? "yes" : "no");
   show(card);
+  // Offline use is on if the page is cached. A browser that blocks storage refuses to say.
+  globalThis.caches?.keys().then(
+    ({ length }) => showOnly(document, "data-if-offline", length > 0 ? "yes" : "no"),
+    () => {},
+  );
 }
 
 /** Moves the focus to the field or the main button of the card that is shown. */

@@ -6,6 +6,7 @@
  */
 import * as base64url from "../base64url.js";
 import * as gcm from "../gcm.js";
+import { IDLE_TIMEOUT_MS } from "../idle.js";
 import { dialog, query } from "./dom.js";
 import * as edit from "./edit.js";
 import { notify } from "./messages.js";
@@ -19,7 +20,7 @@ import { session } from "./storage.js";
  */
 
 const DIALOGS = ["add", "entry", "import"];
-const FIELDS = 'input[id]:not([type=file], [id$="password"]), select, textarea';
+const FIELDS = 'input[id]:not([type=file], [id$="password"]), select[id], textarea';
 const AAD = new TextEncoder().encode("postern vault draft");
 
 /**
@@ -31,6 +32,13 @@ let drafts = session.read("drafts") ?? [];
 let saving = Promise.resolve();
 
 /**
+ * The draft of a vault whose secret was replaced. This tab cannot encrypt it for the new secret, so it waits in memory,
+ * for no longer than the vault could have stayed unlocked.
+ * @type {{ successor: string, draft: Draft } | null}
+ */
+let inherited = null;
+
+/**
  * Saves the input of the open dialog, and returns whether a dialog was open. The fields are read synchronously, so the
  * caller can clear them straight afterwards.
  * @param {Vault} vault
@@ -39,23 +47,38 @@ export function save(vault) {
   const name = DIALOGS.find((name) => dialog(name).open);
   if (!name) return false;
 
-  // If the draft cannot be saved, only report the error, because the vault must still lock.
-  saving = encrypt(vault, name).then((sealed) => store([...drafts, sealed]), reportError);
+  const successor = vault.ending?.successor;
+  if (successor) {
+    inherited = { successor, draft: read(name) };
+    setTimeout(() => (inherited = null), IDLE_TIMEOUT_MS);
+  } else {
+    // If the draft cannot be saved, only report the error, because the vault must still lock.
+    saving = encrypt(vault, read(name)).then((sealed) => store([...drafts, sealed]), reportError);
+  }
   return true;
 }
 
-/** @param {Vault} vault @param {string} name */
-async function encrypt({ identity }, name) {
+/** @param {string} name @returns {Draft} */
+function read(name) {
   const { entry, isNoteUnlocked } = edit;
   const values = fieldsOf(name).map((field) => [field.id, field.type === "checkbox" ? field.checked : field.value]);
-  const hadFile = query(HTMLElement, '[data-step="choose"]').hidden;
-  const draft = { name, values: Object.fromEntries(values), entry, isNoteUnlocked, hadFile };
+  const hadFile = query(HTMLElement, '[data-step="choose"]').hasAttribute("hidden");
+  return { name, values: Object.fromEntries(values), entry, isNoteUnlocked, hadFile };
+}
 
+/** @param {Vault} vault @param {Draft} draft */
+async function encrypt({ identity }, draft) {
   return base64url.encode(await gcm.seal(identity.own.key, new TextEncoder().encode(JSON.stringify(draft)), AAD));
 }
 
 /** Removes the vault's draft, and returns it. @param {Vault} vault @returns {Promise<Draft | null>} */
 export async function take(vault) {
+  const heir = inherited?.successor === vault.identity.fingerprint ? inherited : null;
+  if (heir) {
+    inherited = null;
+    return heir.draft;
+  }
+
   const found = await find(vault);
   if (!found) return null;
 
@@ -70,7 +93,7 @@ export async function take(vault) {
  */
 export function restore({ name, values, entry, isNoteUnlocked, hadFile }, vault) {
   // Reopen the revision that the user was editing, not the latest. If another device has changed the entry since,
-  // saving then reports a conflict.
+  // saving then keeps that change.
   if (entry) edit.open({ ...entry, key: currentKey(vault, entry) }, isNoteUnlocked);
   else dialog(name).showModal();
 
@@ -88,8 +111,8 @@ export function restore({ name, values, entry, isNoteUnlocked, hadFile }, vault)
  * @param {Vault} vault
  * @param {Entry} entry
  */
-function currentKey({ entries }, { id, blob }) {
-  return entries.find((entry) => (id ? entry.id === id && entry.item : entry.blob === blob))?.key ?? "deleted";
+function currentKey({ all }, { id, blob }) {
+  return all.find((entry) => (id ? entry.id === id && entry.item : entry.blob === blob))?.key ?? "deleted";
 }
 
 /** @param {string} name */

@@ -1,8 +1,10 @@
 // @ts-check
 /** The dialog in which one entry is edited, or converted from the format of `open2fa`. */
-import { Conflict } from "../error.js";
-import { annotate, joinNotes } from "../merge.js";
-import { dialog, input, onPress, onSubmit, query } from "./dom.js";
+import { Conflict, InputError } from "../error.js";
+import { rebase } from "../rebase.js";
+import { annotate, joinNotes } from "../sameness.js";
+import { showError } from "./actions.js";
+import { closeSignal, dialog, input, onPress, onSubmit, query } from "./dom.js";
 import * as fields from "./fields.js";
 import { clearMessages, notify } from "./messages.js";
 import { nameOf } from "./row.js";
@@ -21,6 +23,9 @@ export let entry = null;
  * as they do to see a key.
  */
 export let isNoteUnlocked = false;
+
+/** Whether the user has been told that the entry no longer exists, so that saving adds it again. */
+let isGone = false;
 
 /**
  * Returns the entry's note if it is hidden from the user, and otherwise "". While the note is hidden, the form's note
@@ -53,10 +58,10 @@ export function openAtNote(edited) {
   fields.noteField("edit").focus();
 }
 
-/** @param {Entry} edited */
-function show(edited) {
+/** @param {Entry} edited @param {Entry["item"]} [item] what the form shows */
+function show(edited, item = edited.item) {
   entry = edited;
-  const { item, format } = edited;
+  const { format } = edited;
   query(HTMLElement, "#entry-heading").textContent = nameOf(edited);
   fields.fill("edit", concealedNote() ? { ...item, note: "" } : { ...item });
 
@@ -68,14 +73,17 @@ function show(edited) {
 
 function renderNote() {
   const isConcealed = concealedNote() !== "";
+  const isInUse = fields.noteField("edit").value !== "";
   query(HTMLElement, "[data-show-note]", modal).hidden = !isConcealed;
   fields
     .noteField("edit")
     .closest(".field")
-    ?.toggleAttribute("hidden", isConcealed || entry?.format === "old");
+    ?.toggleAttribute("hidden", (isConcealed && !isInUse) || entry?.format === "old");
 }
 
-function revealNote() {
+/** @param {Vault} vault */
+function revealNote(vault) {
+  catchUp(vault);
   const note = fields.noteField("edit");
   note.value = joinNotes(concealedNote(), note.value);
   isNoteUnlocked = true;
@@ -83,43 +91,43 @@ function revealNote() {
   note.focus();
 }
 
-/** @param {Vault} vault */
-async function submit(vault) {
-  if (!entry?.item) return;
-  // Ask the user to unlock again before changing the type, counter or period. Otherwise somebody at an unattended vault
-  // could change them to read future codes.
-  if (timingOf(fields.read("edit", entry.item.secret)) === timingOf(entry.item)) await save(vault);
-  else void withUnlock(save);
-}
+/** @param {string} secret */
+const readForm = (secret) => annotate(fields.read("edit", secret), { note: concealedNote() });
 
-/** @param {Vault} vault */
-async function save(vault) {
+async function submit() {
   const before = entry;
   if (!before?.item) return;
-  const edited = annotate(fields.read("edit", before.item.secret), { note: concealedNote() });
-  const after = await vault.change(before, edited).catch((error) => {
-    if (error instanceof Conflict) onConflict(vault, before);
-    throw error;
-  });
-  modal.close();
-  notify("changed", { name: nameOf(after) });
+  // Read the form now, because the user may close the dialog while earlier changes are still being saved.
+  const [edited, closing, wasGone] = [readForm(before.item.secret), closeSignal(modal), isGone];
+
+  const save = async (/** @type {Vault} */ vault) => {
+    try {
+      await (wasGone ? vault.add([edited]) : vault.change(before, edited));
+    } catch (error) {
+      if (!(error instanceof Conflict) || closing.aborted) throw error;
+      catchUp(vault);
+      isGone = !vault.all.some(({ key }) => key === entry?.key);
+      throw new InputError(error.gone ? "edit-deleted" : "edit-conflict");
+    }
+    if (!closing.aborted) modal.close();
+    notify("changed", { name: nameOf({ ...before, item: edited }) });
+  };
+
+  // Ask the user to unlock again before changing the type, counter or period. Otherwise somebody at an unattended vault
+  // could change them to read future codes.
+  await (timingOf(edited) === timingOf(before.item) ? withVault(save, before) : withUnlock(save));
 }
 
-/**
- * Handles a save that failed because another device changed the entry. Shows the latest revision in the form, but keeps
- * the note that the user has typed.
- * @param {Vault} vault
- * @param {Entry} before
- */
-function onConflict(vault, before) {
-  const latest = vault.entries.find(({ key }) => key === before.key);
-  if (!latest) return modal.close();
+/** Brings the form up to the entry's latest revision, and keeps all that the user has typed. @param {Vault} vault */
+function catchUp({ all }) {
+  const latest = all.find(({ key }) => key === entry?.key);
+  if (!entry?.item || !latest?.item || latest === entry) return;
 
-  const note = fields.noteField("edit");
-  const original = isNoteUnlocked ? (before.item?.note ?? "") : "";
-  const typed = note.value;
-  show(latest);
-  if (typed !== original) note.value = note.value === original ? typed : joinNotes(note.value, typed);
+  const { item } = rebase(entry.item, readForm(entry.item.secret), latest.item);
+  const typedNote = fields.noteField("edit").value;
+  show(latest, item);
+  if (concealedNote()) fields.noteField("edit").value = typedNote;
+  renderNote();
 }
 
 /** @param {Vault} vault */
@@ -132,14 +140,14 @@ async function convert(vault) {
 
 /** Removes everything about the entry from the page. */
 function clear() {
-  entry = null;
+  [entry, isGone] = [null, false];
   query(HTMLElement, "#entry-heading").textContent = "";
   fields.clear("edit");
   query(HTMLElement, "[data-says]", modal).replaceChildren();
 }
 
 fields.watch("edit");
-onSubmit("change", () => withVault(submit));
+onSubmit("change", () => submit().catch(showError));
 onPress("convert", () => withVault(convert));
 onPress("show-note", () => withUnlock(revealNote));
 modal.addEventListener("close", clear);

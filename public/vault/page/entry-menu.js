@@ -1,6 +1,7 @@
 // @ts-check
 /** The menu behind an entry's three dots, and the actions in it. */
 import { isTrashed } from "../entries.js";
+import { Conflict } from "../error.js";
 import { format } from "../otpauth.js";
 import { dialog, query, showOnly } from "./dom.js";
 import { drawInto } from "./drawing.js";
@@ -26,8 +27,8 @@ const ITEMS = {
   edit: [isListed, (entry) => edit.open(entry)],
   pin: [(entry) => isListed(entry) && entry.format === "own" && !entry.item?.pinned, (entry) => pin(entry, true)],
   unpin: [(entry) => isListed(entry) && entry.item?.pinned, (entry) => pin(entry, false)],
-  note: [(entry) => isListed(entry) && entry.item?.note, (entry) => withUnlock(() => edit.openAtNote(entry))],
-  qr: [isListed, (entry) => withUnlock(() => showQrCode(entry))],
+  note: [(entry) => isListed(entry) && entry.item?.note, (entry) => reveal(entry, edit.openAtNote)],
+  qr: [isListed, (entry) => reveal(entry, showQrCode)],
   trash: [isListed, moveToTrash],
   // An unreadable entry is deleted directly. It cannot go to the trash, because the day of deletion is stored inside
   // the encrypted entry.
@@ -41,6 +42,15 @@ function isListed(entry) {
 
 /** @param {Entry} entry @param {boolean} pinned */
 const pin = (entry, pinned) => withVault((open) => open.pin(entry, pinned));
+
+/** Shows something secret of the entry's latest revision. @param {Entry} entry @param {(latest: Entry) => unknown} show */
+function reveal({ key }, show) {
+  return withUnlock(({ entries }) => {
+    const latest = entries.find((entry) => entry.key === key);
+    if (!latest) throw new Conflict(true);
+    return show(latest);
+  });
+}
 
 /** @param {Entry} entry @param {HTMLElement} opener */
 export function openMenu(entry, opener) {

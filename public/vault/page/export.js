@@ -1,12 +1,13 @@
 // @ts-check
 /** The dialog that exports entries: as an encrypted file, as QR codes, or as plain text. The trash is left out. */
 import { InputError } from "../error.js";
+import { splitName } from "../old.js";
 import { format, formatAnnotated } from "../otpauth.js";
 import { closeSignal, copyOf, dialog, input, onPress, onSubmit, query, show, showOnly } from "./dom.js";
 import { drawInto } from "./drawing.js";
 import { erase } from "./erase.js";
 import { clearMessages, notify } from "./messages.js";
-import { vault, withUnlock, withVault } from "./session.js";
+import { events, vault, withUnlock, withVault } from "./session.js";
 import { isShare } from "./sidebar.js";
 
 /** @typedef {import("../vault.js").Vault} Vault */
@@ -24,12 +25,24 @@ const modal = dialog("export");
 const out = query(HTMLElement, "#out");
 const codes = query(HTMLElement, "[data-codes]");
 
+/** Returns what an export contains. An entry of `open2fa` has its service and its account in one name. @param {Vault} open */
+const itemsOf = ({ entries }) =>
+  entries.flatMap(({ item, otp, format }) => (otp && format === "old" ? splitName(otp) : (item ?? [])));
+
+/** @param {Vault} open */
+const otpsOf = (open) => itemsOf(open).filter((item) => item.type !== "share");
+
 const chosenFormat = () => query(HTMLInputElement, ":checked", modal).value;
+
+/** Says what becomes of quorum shares, if the vault has any. */
+function mentionShares() {
+  query(HTMLElement, "[data-if-exporting-shares]", modal).hidden = !vault?.entries.some(isShare);
+}
 
 export function open() {
   input("export-encrypted").checked = true;
   showFormat();
-  query(HTMLElement, "[data-if-exporting-shares]", modal).hidden = !vault?.entries.some(isShare);
+  mentionShares();
   clearMessages();
   modal.showModal();
 }
@@ -53,10 +66,10 @@ function submit() {
  * @param {Vault} open
  * @param {string} password
  */
-async function download({ entries }, password) {
+async function download(open, password) {
   notify("encrypting");
   const { encrypt } = await import("../age.js");
-  const lines = entries.flatMap(({ item }) => (item ? `${formatAnnotated(item)}\n` : []));
+  const lines = itemsOf(open).map((item) => `${formatAnnotated(item)}\n`);
   const file = await encrypt(lines.join(""), { password, signal: closeSignal(modal) });
 
   const link = query(HTMLAnchorElement, "[data-encrypted-file]");
@@ -68,9 +81,8 @@ async function download({ entries }, password) {
 }
 
 /** @param {Vault} open */
-function showText({ entries }) {
-  for (const { otp } of entries) {
-    if (!otp) continue;
+function showText(open) {
+  for (const otp of otpsOf(open)) {
     const line = Object.assign(document.createElement("code"), { textContent: formatAnnotated(otp) });
     line.dataset.line = "";
     out.append(line);
@@ -81,13 +93,12 @@ function showText({ entries }) {
 }
 
 /** Shows a QR code for each entry, to scan or print. Stops when the page shows something else. @param {Vault} open */
-async function showCodes({ entries }) {
+async function showCodes(open) {
   modal.close();
   show("codes");
   query(HTMLElement, "#codes-heading").focus();
 
-  for (const [index, { otp }] of entries.entries()) {
-    if (!otp) continue;
+  for (const [index, otp] of otpsOf(open).entries()) {
     const copy = copyOf("template[data-code-of]");
     query(HTMLElement, "[data-name]", copy).textContent = otp.issuer || otp.account;
     query(HTMLElement, "[data-account]", copy).textContent = otp.issuer ? otp.account : "";
@@ -103,6 +114,7 @@ export function clearCodes() {
   codes.replaceChildren();
 }
 
+events.addEventListener("check", mentionShares);
 onSubmit("export", () => withVault(submit));
 for (const choice of modal.querySelectorAll("[type=radio]")) choice.addEventListener("change", showFormat);
 onPress("back", () => {

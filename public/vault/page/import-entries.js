@@ -12,6 +12,7 @@ import { erase } from "./erase.js";
 import { clearMessages, notify, text } from "./messages.js";
 import { kindOfFile, textIn } from "./picture.js";
 import { hideFound, showFound } from "./preview.js";
+import { Questions } from "./questions.js";
 import { vault, withVault } from "./session.js";
 
 /**
@@ -25,6 +26,8 @@ const MAX_BYTES = 16 << 20;
 const modal = dialog("import");
 const lines = () => query(HTMLTextAreaElement, "#lines");
 const progress = () => query(HTMLProgressElement, "[data-decrypting]");
+
+const questions = new Questions(modal, showCounts);
 
 /**
  * The links that were read from pictures so far. One export can consist of several QR codes.
@@ -70,6 +73,7 @@ function startAgain() {
 function reset() {
   [locked, parsed] = [null, null];
   hideFound();
+  questions.show([]);
   erase(input("file-password"));
   query(HTMLElement, "[data-locked]").hidden = true;
 }
@@ -122,11 +126,30 @@ export async function readLinks(read) {
 }
 
 /**
- * Does the next step of the import: decrypts the file, or reads the pasted links.
+ * Does the next step of the import, and stores the entries unless the user has to review them first.
+ * @param {import("../vault.js").Vault} open
+ * @returns {Promise<number | null>} how many entries were added or changed, or `null` if the import is not finished
+ */
+export async function submit(open) {
+  const items = await next();
+  if (!items) return null;
+
+  const closing = closeSignal(modal);
+  const { added, restored, updated } = await open.add(items, { answers: questions.answers }).catch((error) => {
+    // The vault has just been loaded, and may no longer be as the preview said.
+    showPlan();
+    throw error;
+  });
+  if (!closing.aborted) modal.close();
+  return added.length + restored + updated;
+}
+
+/**
+ * Decrypts the file, or reads the pasted links.
  * @returns {Promise<import("../otp.js").Item[] | null>} the items to import, or `null` if there are none yet or the
  * user has to review them first
  */
-export async function next() {
+async function next() {
   const isSeen = parsed !== null;
   if (locked) await decrypt(locked);
   else if (!parsed && lines().value.trim() !== "") await read(contentOfText(lines().value));
@@ -139,7 +162,7 @@ export async function next() {
 
 /** @param {Outcome} outcome */
 function needsReview({ refusals, omissions, parts, isLinksOnly }) {
-  return refusals.length > 0 || omissions.length > 0 || Boolean(parts || isLinksOnly);
+  return refusals.length > 0 || omissions.length > 0 || Boolean(parts || isLinksOnly) || questions.answers.size > 0;
 }
 
 /** Tells the user if parts of the export are missing or nothing can be imported, and brings the preview into view. */
@@ -177,6 +200,7 @@ async function read(file, unlock) {
   query(HTMLElement, "[data-app]").textContent = format.name ? text("exported-from", { app: format.name }) : "";
   try {
     const outcome = await format.read(file, unlock);
+    await vault?.refresh();
     if (!isOpen()) return;
     reset();
     preview(outcome);
@@ -191,10 +215,21 @@ async function read(file, unlock) {
  * @param {Outcome} outcome
  */
 function preview(outcome) {
-  const plan = planMerge(outcome.items, vault ? [...vault.entries, ...vault.trashed] : []);
+  const plan = planMerge(outcome.items, []);
   const lost = plan.losses.map(({ kind, item }) => ({ kind, name: nameOf(item) }));
   parsed = { ...outcome, items: plan.accepted, omissions: [...outcome.omissions, ...lost] };
-  showFound(parsed, plan);
+  showPlan();
+}
+
+const currentPlan = () => planMerge(parsed?.items ?? [], vault?.all ?? [], questions.answers);
+
+function showPlan() {
+  questions.show(currentPlan().questions);
+  showCounts();
+}
+
+function showCounts() {
+  if (parsed) showFound(parsed, currentPlan(), vault?.room ?? 0);
 }
 
 /** @param {Content} file @param {string} app */

@@ -1,5 +1,6 @@
 // @ts-check
 /** Links a passkey of the account to a vault, so that the passkey unlocks it. */
+import { Ended } from "../error.js";
 import { Server } from "../server.js";
 import { Vault } from "../vault.js";
 import { abandonRequest, run } from "./actions.js";
@@ -10,26 +11,26 @@ import { clearMessages, notify } from "./messages.js";
 import { accountPasskeys, readLink, writeLink } from "./passkey.js";
 
 /**
- * Prompts for one of the passkeys, and links it to the vault. If the passkey already unlocks another vault that is not
- * empty, the user must confirm the change. Returns `false` if they decline.
+ * Prompts for one of the passkeys, and links it to the vault. If the passkey already unlocks another vault that has
+ * not ended, the user must confirm the change. Returns `false` if they decline.
  * @param {import("./passkey.js").Passkey[]} keys
  * @param {string} secret
  */
 export async function linkPasskey(keys, secret) {
   const link = await readLink(keys);
-  const isFree = link.wrapped === null || link.uuid === secret || (link.uuid !== null && (await isEmpty(link.uuid)));
+  const isFree = link.wrapped === null || link.uuid === secret || (link.uuid !== null && (await hasEnded(link.uuid)));
   if (!isFree && !(await confirm("relink"))) return false;
 
   await writeLink(link, secret);
   return true;
 }
 
-/**
- * Returns whether a vault is empty, as it is after its secret has been replaced. Unlinking an empty vault loses
- * nothing.
- * @param {string} secret
- */
-const isEmpty = async (secret) => (await Vault.open(secret, new Server())).isNew;
+/** Returns whether a vault was deleted, or its secret replaced. @param {string} secret */
+const hasEnded = (secret) =>
+  Vault.open(secret, new Server()).then(
+    () => false,
+    (error) => error instanceof Ended,
+  );
 
 /** Fetches the account's passkeys for `offerPasskey`. Returns `null` if the request fails. */
 export const passkeysToOffer = () => accountPasskeys().catch(() => null);
@@ -51,7 +52,7 @@ export async function offerPasskey(secret, offered = passkeysToOffer()) {
   button.onclick = () =>
     run(async () => {
       if (await linkPasskey(keys, secret)) modal.close("linked");
-    });
+    }, button);
   clearMessages();
   modal.showModal();
 

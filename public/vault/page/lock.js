@@ -53,7 +53,7 @@ export async function resume() {
   const wrapped = base64url.decode(session.read("secret") ?? "") ?? new Uint8Array();
   const secret = hasTimedOut(usedAt, now()) ? null : await unwrap(keyOf(local.read("token"), cookie.read()), wrapped);
 
-  if (secret) return { secret, usedAt, isEmpty: session.read("empty") === true };
+  if (secret) return { secret, usedAt };
   lockTab();
   return null;
 }
@@ -124,22 +124,13 @@ export async function watch(secret, { token, lastUse }, onLock) {
   watching.signal.addEventListener("abort", () => clearInterval(timer));
 }
 
-/**
- * Records whether the open vault is empty, so that a reload does not warn about a vault that was already empty.
- * @param {boolean} isEmpty
- */
-export function noteEmpty(isEmpty) {
-  if (isEmpty) session.write("empty", true);
-  else session.remove("empty");
-}
-
 export function stopWatching() {
   watching.abort();
 }
 
 /** Deletes this tab's stored secret. */
 export function lockTab() {
-  for (const name of ["secret", "used", "empty"]) session.remove(name);
+  for (const name of ["secret", "used"]) session.remove(name);
 }
 
 /** Locks this tab, and deletes the key that encrypts the stored secrets of other tabs, which makes them lock too. */

@@ -45,7 +45,7 @@ async function openWithPasskey() {
  */
 async function removeFromBrowser() {
   const offline = await import("./offline.js");
-  if (await offline.store()) {
+  if (await offline.isOn()) {
     await loadMarkup();
     const { confirm } = await import("./confirm.js");
     if (!(await confirm("remove-copy"))) return;
@@ -73,7 +73,7 @@ async function resume() {
   const lock = await loadLock();
   const stored = await lock.resume();
   if (!stored) return;
-  await open(stored.secret, stored.isEmpty ? "new" : "stored", { token: lock.currentToken(), lastUse: stored.usedAt });
+  await open(stored.secret, "stored", { token: lock.currentToken(), lastUse: stored.usedAt });
 }
 
 /**

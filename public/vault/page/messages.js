@@ -3,7 +3,7 @@
 import { activeArea, copyOf, query } from "./dom.js";
 
 /** @typedef {Record<string, string | number>} Slots the values for the names in braces; `n` selects the singular or plural */
-/** @typedef {{ name: string, then?: () => void }} Action a button or link below the text */
+/** @typedef {{ name: string, then?: (() => void) | (() => void)[] }} Action buttons or a link below the text */
 
 /** How long a success message is shown, in milliseconds. */
 const SHOW_MS = 10_000;
@@ -87,17 +87,29 @@ export function notify(key, slots = {}, action) {
   const note = copyOf(selectorOf("data-when", key, slots) ?? 'template[data-when="failed"]');
   for (const p of note.querySelectorAll("p")) p.textContent = interpolate(p.textContent ?? "", slots);
   if (action) {
-    const button = copyOf(`template[data-act="${action.name}"]`);
-    if (action.then) button.querySelector("button")?.addEventListener("click", action.then, { once: true });
-    note.firstElementChild?.append(button);
+    const controls = copyOf(`template[data-act="${action.name}"]`);
+    for (const [index, then] of [action.then ?? []].flat().entries())
+      controls.querySelectorAll("button")[index]?.addEventListener("click", then, { once: true });
+    note.firstElementChild?.append(controls);
   }
+  note.firstElementChild?.setAttribute("data-message", key);
+  const kept = [...document.querySelectorAll(`[data-kept]:not([data-message="${key}"])`)];
   clearMessages();
   // Messages disappear by themselves only in the open vault. On the locked page they stay, because the vault may have
   // locked while nobody was looking.
-  const autoHide = !action && activeArea().matches('[data-stage="open"]') && note.querySelector('[role="status"]');
-  query(HTMLElement, "[data-says]", activeArea()).replaceChildren(note);
+  const autoHide =
+    !action &&
+    kept.length === 0 &&
+    activeArea().matches('[data-stage="open"]') &&
+    note.querySelector('[role="status"]');
+  query(HTMLElement, "[data-says]", activeArea()).replaceChildren(...kept, note);
   if (autoHide) timer = setTimeout(clearMessages, SHOW_MS);
   mark(key);
+}
+
+/** Makes the message that is shown stay beside later ones, until `clearMessages`. */
+export function keepMessage() {
+  for (const note of document.querySelectorAll("[data-message]")) note.setAttribute("data-kept", "");
 }
 
 /** Marks and focuses the field that a message is about. @param {string} key */

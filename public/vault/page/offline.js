@@ -12,17 +12,21 @@ const loadCopies = () => import("../copies.js");
 
 const SCOPE = "/vault";
 
-/**
- * Returns the store of offline copies, or `null` if offline use is off. The store stops writing once another tab turns
- * offline use off or signs out.
- */
-export async function store() {
-  if (!(await registration())) return null;
-  const copies = await loadCopies();
-  /** @type {typeof copies.write} */
-  const write = async (identity, lists) => void ((await registration()) && (await copies.write(identity, lists)));
-  return { ...copies, write };
-}
+/** Returns whether offline use is on. Another tab can turn it on or off at any time, or sign out. */
+export const isOn = async () => (await registration()) !== undefined;
+
+/** Returns the store of offline copies, or `undefined` while offline use is off. */
+const store = async () => ((await isOn()) ? loadCopies() : undefined);
+
+/** The offline copies. While offline use is off, there are none, and none is written. */
+export const copies = {
+  /** @type {import("../contents.js").Copies["read"]} */
+  read: async (identity) => (await store())?.read(identity),
+  /** @type {import("../contents.js").Copies["write"]} */
+  write: async (identity, copy) => (await store())?.write(identity, copy),
+  remove: async (/** @type {string} */ fingerprint) => (await store())?.remove(fingerprint),
+  fingerprints: async () => (await (await store())?.fingerprints().catch((error) => reportError(error))) ?? [],
+};
 
 /**
  * Returns the service worker's registration, if there is one. Some browsers have no service workers, or none in private
@@ -37,17 +41,30 @@ async function registration() {
   return found;
 }
 
-/** @param {Vault} vault */
+/**
+ * Stores the page and a copy of the vault. Throws InputError `no-offline` unless both are really stored.
+ * @param {Vault} vault
+ */
 export async function turnOn(vault) {
   if (!navigator.serviceWorker) throw new InputError("no-offline");
-  const { installing, waiting, active } = await navigator.serviceWorker
-    .register("/vault-worker.js", { scope: SCOPE })
-    .catch(() => {
-      throw new InputError("no-offline");
-    });
-  const worker = installing ?? waiting ?? active;
-  if (worker) await activated(worker);
-  await vault.copyTo(await store());
+  const wasOn = await isOn();
+  try {
+    // The browser revives a worker that this page has unregistered, but not its cache. A new URL makes it install the
+    // worker again. Until then, an empty cache keeps `registration` from taking the worker for a leftover.
+    await caches.open("installing");
+    const { installing, waiting, active } = await navigator.serviceWorker
+      .register(`/vault-worker.js?${Date.now()}`, { scope: SCOPE })
+      .catch(() => {
+        throw new InputError("no-offline");
+      });
+    const worker = installing ?? waiting ?? active;
+    if (worker) await activated(worker);
+    await vault.writeCopy();
+    if (!(await copies.read(vault.identity))) throw new InputError("no-offline");
+  } catch (error) {
+    if (!wasOn) await turnOff();
+    throw error;
+  }
 }
 
 /** Deletes the stored page and the copies of all vaults. */

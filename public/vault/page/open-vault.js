@@ -1,11 +1,11 @@
 // @ts-check
 /** Opens and closes a vault, and connects its list to its dialogs. */
-import { InputError } from "../error.js";
+import { Ended, InputError } from "../error.js";
 import { Server } from "../server.js";
 import { Vault } from "../vault.js";
 import { detach, run, waitForRunning } from "./actions.js";
 import * as add from "./add.js";
-import { expectVault, focusCard, likelyCard, showCard } from "./cards.js";
+import { expectVault, focusCard, likelyCard, noteDeleted, showCard } from "./cards.js";
 import { confirm } from "./confirm.js";
 import { closeDialogs, dialog, input, onPress, onSubmit, query, show } from "./dom.js";
 import * as draft from "./draft.js";
@@ -19,19 +19,20 @@ import * as lock from "./lock.js";
 import { clearMessages, notify, span, text } from "./messages.js";
 import * as offline from "./offline.js";
 import * as order from "./order.js";
+import { explainEnding, offerToRemoveOthers } from "./remnants.js";
 import { chooseNewSecret, finishReplacement } from "./replace-secret.js";
-import { nameOf } from "./row.js";
 import * as search from "./search.js";
 import { clearSecret } from "./secret-form.js";
 import { events, setVault, vault, withUnlock, withVault } from "./session.js";
 import * as settings from "./settings.js";
 import { Sidebar, isShare } from "./sidebar.js";
+import * as status from "./status.js";
 import * as trash from "./trash.js";
 
 /**
  * @typedef {import("./row.js").Row} Row
  * @typedef {"new" | "typed" | "stored"} Source where a secret came from. A `stored` secret is from a passkey or a
- * reloaded tab. Only the vault of a `new` secret is expected to be empty.
+ * reloaded tab. Only the vault of a `new` secret is expected to be unknown to the server.
  */
 
 /**
@@ -40,12 +41,12 @@ import * as trash from "./trash.js";
  */
 const MAX_SKEW = 5;
 
-/** The shortest interval between two checks for changes from other devices. */
-const REFRESH_INTERVAL_MS = 60_000;
-
 /** Shows why the vault was locked, if there is anything to explain. */
 let explainLock = () => {};
-let refreshedAt = 0;
+/** The entries that the page shows. @type {Vault["all"] | null} */
+let rendered = null;
+/** The message that says how the device's clock is wrong, if it is. @type {string | null} */
+let clockMessage = null;
 
 const list = new List({ copy, press, menu: openMenu }, clock);
 const sidebar = new Sidebar(list, onPlaceChosen);
@@ -65,17 +66,34 @@ function clock() {
 
 /** Updates the page to the current state of the vault. */
 function render() {
-  if (vault?.wasEmptied) return closeEmptied(vault.uuid);
+  if (vault?.ending && !vault.isRemnant) return closeEnded(new Ended(vault.ending, vault.identity.fingerprint));
   if (!vault) {
     wipe();
     return explainLock();
   }
 
-  lock.noteEmpty(vault.isNew);
+  rendered = vault.all;
+  status.render(vault);
   sidebar.render(vault);
   list.refresh();
   trash.render(sidebar.place === "trash" ? vault.trashed : [], openMenu);
   void settings.render(vault);
+}
+
+/** Shows the outcome of a check with the server. Most checks find no change, and then leave the list alone. */
+function onCheck() {
+  if (vault?.all === rendered) status.render(vault);
+  else render();
+  warnAboutClock();
+}
+
+/** Warns when the device's clock turns out to be wrong, and takes the warning back once the clock is right. */
+function warnAboutClock() {
+  const before = clockMessage;
+  clockMessage = skew() === 0 ? null : skew() > 0 ? "clock-ahead" : "clock-behind";
+  if (clockMessage === before) return;
+  if (clockMessage) notify(clockMessage, { span: span(Math.abs(skew())) });
+  else document.querySelector(`[data-message="${before}"]`)?.remove();
 }
 
 function onPlaceChosen() {
@@ -85,38 +103,62 @@ function onPlaceChosen() {
 
 /** @param {string} secret @param {Source} source @param {lock.Since} since */
 export async function open(secret, source, since) {
-  const loaded = await Vault.open(secret, new Server(), await offline.store());
-  if (source === "new" || !loaded.isNew) return enter(loaded, since);
+  const copiesBefore = await offline.copies.fingerprints();
+  const loaded = await load(secret);
+  if (!loaded) return;
+  if (source === "new") await loaded.create();
+  else if (loaded.isNew) return askAboutUnknownVault(secret, source === "typed" ? "nothing-stored" : "emptied");
 
-  lock.lockTab();
-  askAboutEmptyVault(secret, source === "typed" ? "nothing-stored" : "emptied");
+  await enter(loaded, since);
+  if (source !== "new" && !loaded.isReplacing) offerToRemoveOthers(copiesBefore, loaded);
 }
 
+/** Loads a vault. If it has ended, this says so and returns `null`. @param {string} secret */
+async function load(secret) {
+  try {
+    return await Vault.open(secret, new Server(), offline.copies);
+  } catch (error) {
+    if (!(error instanceof Ended)) throw error;
+    lock.lockTab();
+    await explainEnding(error, enterNow);
+    return null;
+  }
+}
+
+/** @param {Vault} loaded */
+const enterNow = (loaded) => enter(loaded, { token: lock.currentToken() });
+
 /**
- * Warns that a vault is empty, and offers to use it anyway. The server keeps no record of replaced secrets, so the
- * vault may be empty because its secret leaked and was replaced.
+ * Warns that the server knows no such vault, and offers to create it anyway. The secret may have leaked and been
+ * replaced, because the notice that says so can be deleted like any other entry.
  * @param {string} secret
  * @param {string} message
  */
-function askAboutEmptyVault(secret, message) {
+function askAboutUnknownVault(secret, message) {
+  lock.lockTab();
   const token = lock.currentToken();
-  const useAnyway = async () => enter(await Vault.open(secret, new Server(), await offline.store()), { token }, true);
+  async function useAnyway() {
+    const loaded = await load(secret);
+    if (!loaded) return;
+    // This button stays on the locked page, where anybody could press it after the owner has added entries.
+    if (!loaded.isNew) throw new InputError("vault-locked");
+    await loaded.create();
+    await enter(loaded, { token });
+  }
   notify(message, {}, { name: "use-anyway", then: () => run(useAnyway) });
 }
 
-/** @param {Vault} loaded @param {lock.Since} since @param {boolean} [mustBeEmpty] */
-async function enter(loaded, since, mustBeEmpty = false) {
+/** @param {Vault} loaded @param {lock.Since} since */
+async function enter(loaded, since) {
   clearSecret("open");
-  // Refuse to open the vault if the user has signed out meanwhile. Also refuse if the user chose to open an empty vault
-  // anyway, but it has entries by now. That button stays on the locked page, where anybody could press it later.
-  if (lock.isTokenGone(since.token) || (mustBeEmpty && !loaded.isNew)) throw new InputError("vault-locked");
+  // Refuse to open the vault if the user has signed out meanwhile.
+  if (lock.isTokenGone(since.token)) throw new InputError("vault-locked");
 
   const unfinished = await draft.take(loaded);
   await lock.watch(loaded.uuid, since, close);
   expectVault(true);
 
   setVault(loaded);
-  refreshedAt = Date.now();
   // A new vault is opened from the card that shows its secret. Close that card first, or the messages below would
   // appear in it.
   dialog("sheet").close("saved");
@@ -128,8 +170,7 @@ async function enter(loaded, since, mustBeEmpty = false) {
   // Load the icons after the first codes are shown. If they never arrive, the entries keep their initial letters.
   requestAnimationFrame(() => setTimeout(() => loadIcons().then(redraw, () => {})));
 
-  if (loaded.isCopy) notify("copy");
-  else if (skew() !== 0) notify(skew() > 0 ? "clock-ahead" : "clock-behind", { span: span(Math.abs(skew())) });
+  warnAboutClock();
   if (unfinished) draft.restore(unfinished, loaded);
   if (loaded.isReplacing && !loaded.isCopy)
     void waitForRunning().then(() => finishReplacement(loaded, { offersPasskey: !since.lastUse }));
@@ -158,10 +199,10 @@ function close(explain) {
   explainLock();
 }
 
-/** @param {string} secret */
-function closeEmptied(secret) {
+/** @param {Ended} ended */
+function closeEnded(ended) {
   lock.lockTab();
-  close(() => askAboutEmptyVault(secret, "emptied"));
+  close(() => void explainEnding(ended, enterNow));
 }
 
 /** Removes everything about the vault from the page. */
@@ -174,21 +215,13 @@ function wipe() {
   sidebar.clear();
   trash.render([], openMenu);
   settings.clear();
-  add.clear();
+  status.render(null);
+  [rendered, clockMessage] = [null, null];
   clearCodes();
   erase(input("search"));
   for (const el of document.querySelectorAll("[data-announcement], [data-counted], #others-heading"))
     el.replaceChildren();
   clearMessages();
-}
-
-/** Checks for changes from other devices when the user returns to the tab. Failures are ignored. */
-async function refresh() {
-  const shown = vault;
-  if (!shown || document.hidden || Math.abs(Date.now() - refreshedAt) < REFRESH_INTERVAL_MS) return;
-  refreshedAt = Date.now();
-  await shown.refresh().catch(() => {});
-  if (vault === shown) render();
 }
 
 /** @param {Row} row */
@@ -206,9 +239,10 @@ async function copy(row) {
 /** Gets the next code of an HOTP entry, and copies it. @param {Row} row */
 function press(row) {
   return withVault(async (open) => {
-    row.showCode((await open.press(row.entry)).code);
+    const { code, counter } = await open.press(row.entry);
+    row.showCode(code, counter);
     await copy(row);
-  });
+  }, row);
 }
 
 /**
@@ -221,33 +255,21 @@ function choose(row) {
   return row.entry.otp?.type === "hotp" && row.code === null ? press(row) : copy(row);
 }
 
-/** @param {Vault} open */
-async function addTyped(open) {
-  const item = await add.readForm();
-  const { added, restored, updated } = await open.add([item], { old: add.isForOpen2fa() });
-  const entry = open.entries.find((entry) => entry.item?.secret === item.secret && entry.item.type === item.type);
-  add.clear();
+/** @param {import("../vault.js").Entry} entry */
+function showAdded(entry) {
   showAllEntries();
-  if (!entry) return;
-
   list.reveal(entry);
-  const addedMessage = item.type === "share" ? "added-share" : "added";
-  notify(added[0] ? addedMessage : restored ? "restored" : updated ? "changed" : "known", { name: nameOf(entry) });
 }
 
-/** Imports the entries that were read, unless the user has to review them first. @param {Vault} open */
+/** @param {Vault} open */
 async function importNext(open) {
-  const items = await importing.next();
-  if (!items) return;
-
-  const { added, restored, updated } = await open.add(items);
+  const n = await importing.submit(open);
+  if (n === null) return;
   showAllEntries();
-  const n = added.length + restored + updated;
   notify(n > 0 ? "imported" : "nothing-new", { n });
 }
 
 function showAllEntries() {
-  closeDialogs();
   sidebar.show("all");
   list.refresh();
 }
@@ -255,41 +277,40 @@ function showAllEntries() {
 async function replaceSecret() {
   const current = vault;
   if (current?.isReplacing) return finishReplacement(current, { offersPasskey: false });
+  if (current?.isRemnant) return notify("remnant");
+  if (current?.missing.length) return notify("missing-first");
   const next = current && (await chooseNewSecret(current));
   if (!next || vault !== current) return;
 
   // Other tabs of this browser must not go on using the old secret.
   lock.lockAllTabs();
   close();
-  await run(() => enter(next, { token: lock.currentToken() }));
+  await run(() => enterNow(next));
 }
 
 async function deleteVault() {
   const current = vault;
   if (current?.isReplacing) return finishReplacement(current, { offersPasskey: false });
-  // Reload first, so that the confirmation also counts the entries that other devices have added.
-  await withVault((open) => open.reload().then(() => void askAndDelete(open)));
+  // Load the vault first, so that the confirmation also counts the entries that other devices have added.
+  await withVault((open) => open.withContents(async () => void askAndDelete(open)), deleteVault);
 }
 
 /**
- * Asks for confirmation, and deletes the vault. Only the entries that the confirmation has counted are deleted.
+ * Asks for confirmation, and deletes the vault. Nothing is deleted that the confirmation has not counted.
  * @param {Vault} open
  */
 async function askAndDelete(open) {
-  const all = [...open.entries, ...open.trashed];
+  const { all } = open;
   const shares = all.filter(isShare).length;
   const counts = { "losing-entries": all.length - shares, "losing-shares": shares };
   const losses = Object.entries(counts).flatMap(([key, n]) => (n > 0 ? text(key, { n }) : []));
-  if (open.wasEmptied || !(await confirm("delete-vault", losses.join(" ") || text("losing-nothing")))) return;
+  if (vault !== open || !(await confirm("delete-vault", losses.join(" ") || text("losing-nothing")))) return;
 
   await withUnlock(async () => {
-    await open.remove(all);
-    await open.reload();
-    if (!open.isNew) throw new InputError("not-deleted");
-
-    await (await offline.store())?.remove(open.identity);
+    await open.destroy(all);
+    await offline.copies.remove(open.identity.fingerprint);
     lock.lockAllTabs();
-    expectVault(false);
+    noteDeleted();
     close(() => {
       showCard("begin");
       notify("vault-deleted");
@@ -306,7 +327,8 @@ function onPaste(event) {
 }
 
 events.addEventListener("change", render);
-onSubmit("add", () => withVault(addTyped));
+events.addEventListener("check", onCheck);
+onSubmit("add", () => add.submit(showAdded));
 onSubmit("import-entries", () => withVault(importNext));
 onPress("show-add", add.open);
 onPress("show-import", importing.open);
@@ -319,6 +341,5 @@ onPress("lock", () => {
 search.start(list, choose);
 order.start(list);
 document.addEventListener("paste", onPaste);
-document.addEventListener("visibilitychange", refresh);
 // Lock the vault when the page enters the back/forward cache, where no timer runs that could lock it later.
 addEventListener("pagehide", ({ persisted }) => persisted && close());

@@ -28,6 +28,9 @@ const SALT = new TextEncoder().encode("postern vault id");
 
 const PRF_BYTES = 32;
 
+/** How long to wait for the account's passkeys if this browser remembers some that can be used instead. */
+const PATIENCE_MS = 3000;
+
 /**
  * Returns the account's linked passkeys or, if nobody is signed in, those that this browser remembers. Returns `null`
  * if the user has to sign in first.
@@ -35,7 +38,7 @@ const PRF_BYTES = 32;
 export async function linkedPasskeys() {
   const known = remembered.read();
   try {
-    const keys = await accountPasskeys();
+    const keys = await accountPasskeys(known.length > 0 ? AbortSignal.timeout?.(PATIENCE_MS) : undefined);
     if (keys) return keys.filter(({ wrapped_vault_id }) => wrapped_vault_id);
   } catch (error) {
     if (known.length === 0) throw error;
@@ -108,10 +111,11 @@ async function change(method, body) {
 /**
  * Fetches the account's passkeys, or returns `null` if nobody is signed in. It also makes this browser forget any
  * remembered passkeys that the account no longer has.
+ * @param {AbortSignal} [signal]
  * @returns {Promise<Passkey[] | null>}
  */
-export async function accountPasskeys() {
-  const response = await callApi();
+export async function accountPasskeys(signal) {
+  const response = await callApi({ signal });
   const body = await response?.json();
   if (!body?.signed_in) return null;
 

@@ -2,7 +2,7 @@
 /** The preview of an import: how many entries it adds, which it cannot add and why, and which data it leaves out. */
 import { isTrashed } from "../entries.js";
 import { query } from "./dom.js";
-import { messageKey, text, textOf } from "./messages.js";
+import { interpolate, messageKey, text, textOf } from "./messages.js";
 
 /** @typedef {import("../imports/outcome.js").Refusal} Refusal */
 
@@ -15,22 +15,29 @@ const MAX_NAMES = 5;
 const area = query(HTMLElement, "#import-preview");
 const button = query(HTMLElement, "#import-entries");
 
-/** @param {import("../imports/outcome.js").Outcome} outcome @param {import("../merge.js").Plan} plan */
-export function showFound({ items, refusals, omissions, isLinksOnly }, { fresh, updates }) {
+/**
+ * @param {import("../imports/outcome.js").Outcome} outcome
+ * @param {import("../merge.js").Plan} plan
+ * @param {number} room how many more entries the vault can hold
+ */
+export function showFound({ items, refusals, omissions, isLinksOnly }, { fresh, updates, known }, room) {
+  const fits = fresh.length <= room;
   const restored = [...updates.keys()].filter(isTrashed).length;
   const hasAnnotations = fresh.some(({ note, tags, pinned }) => note || tags || pinned);
 
-  showCount("ready", fresh.length, hasAnnotations ? "ready-annotated" : "ready");
+  showCount("ready", fits ? fresh.length : 0, hasAnnotations ? "ready-annotated" : "ready");
   showCount("restoring", restored);
   showCount("updating", updates.size - restored);
-  showCount("known", items.length - fresh.length - updates.size);
+  showCount("known", known.length);
+  showCount("repeated", items.length - fresh.length - updates.size - known.length);
+  query(HTMLElement, "[data-no-room]", area).textContent = fits ? "" : interpolate(textOf("no-room"), { room });
   query(HTMLElement, "[data-refused]", area).replaceChildren(...refusals.map(lineOf));
   query(HTMLElement, "[data-links-only]", area).hidden = !isLinksOnly;
   showOmissions(omissions);
 
   // Show a number on the button only if the import does nothing but add entries. If it also updates entries, no single
   // number would match the preview.
-  const n = updates.size === 0 ? fresh.length : 0;
+  const n = updates.size === 0 && fits ? fresh.length : 0;
   button.textContent = n > 0 ? text("import-count", { n }) : text("import");
   area.hidden = false;
 }

@@ -12,7 +12,7 @@ import { clearMessages, notify } from "./messages.js";
 import * as offline from "./offline.js";
 import { nameOf } from "./row.js";
 import { clearSecret, onSecret } from "./secret-form.js";
-import { vault, withVault } from "./session.js";
+import { check, vault, withVault } from "./session.js";
 import { oldEntriesOf, renderPasskeys } from "./settings.js";
 import { showSecret } from "./sheet.js";
 import { isShare } from "./sidebar.js";
@@ -34,8 +34,9 @@ let onEntered = null;
  * @returns {Promise<Vault | null>}
  */
 export async function chooseNewSecret(current) {
+  void check();
   const question = dialog("replace");
-  query(HTMLElement, "[data-with-shares]", question).hidden = ![...current.entries, ...current.trashed].some(isShare);
+  query(HTMLElement, "[data-with-shares]", question).hidden = !current.all.some(isShare);
   query(HTMLElement, "[data-with-open2fa]", question).hidden = oldEntriesOf(current).length === 0;
   if (!(await confirm("replace")) || !(await askAgain(current.uuid))) return null;
 
@@ -61,9 +62,10 @@ async function askForNewSecret(current, secret) {
     notify("opening");
     // Check that no other device has replaced the secret first. The entries would then be under that device's new
     // secret, and could not be moved to this one.
-    await current.reload();
-    if (current.wasEmptied) throw new InputError("emptied");
-    const next = await Vault.open(secret, new Server(), await offline.store());
+    void check();
+    await current.refresh();
+    if (current.missing.length > 0) throw new InputError("missing-first");
+    const next = await Vault.open(secret, new Server(), offline.copies);
     if (!enterDialog.open) return;
     await beginReplacement(next, current.uuid);
     begun.vault = next;
@@ -118,12 +120,15 @@ export async function finishReplacement(open, { offersPasskey }) {
 
 /** @param {Vault} open */
 async function moveAndReport(open) {
-  const { previous, left = [] } = (await moveEntries(open, new Server())) ?? {};
-  if (previous) await (await offline.store())?.remove(previous);
+  const { previous, left = [], isOvertaken } = (await moveEntries(open, new Server())) ?? {};
+  const remnant = previous ? await Vault.openRemnant(previous, new Server(), offline.copies) : null;
+  const keys = new Set(open.all.map(({ item }) => item?.secret));
+  if (remnant?.entries.every(({ item }) => !item || keys.has(item.secret)))
+    await offline.copies.remove(remnant.identity.fingerprint);
 
   const names = left.map((entry) => Object.assign(document.createElement("li"), { textContent: nameOf(entry) }));
   query(HTMLElement, "[data-left-names]").replaceChildren(...names);
-  showOnly(moveDialog, "data-if-left", left.length > 0 ? "yes" : "no");
+  showOnly(moveDialog, "data-if-left", isOvertaken ? "overtaken" : left.length > 0 ? "yes" : "no");
 }
 
 onSecret("enter-new-secret", async (text) => onEntered?.(text));

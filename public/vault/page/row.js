@@ -15,6 +15,9 @@ export const USUAL_PERIOD = 30;
 /** For how many seconds before a code expires the next code is shown as well. */
 const PREVIEW_SECS = 5;
 
+/** How many entries a notice names. */
+const MAX_NAMES = 5;
+
 /** How long a row says that its code was copied, or that it was not. */
 const FEEDBACK_MS = { copied: 2000, "not-copied": 6000 };
 
@@ -34,6 +37,12 @@ export function nameOf({ item, error }) {
   return item?.issuer || item?.account || text(item?.type === "share" ? "share" : "no-name");
 }
 
+/** Names the first few of these entries, and counts the others. @param {readonly Entry[]} entries */
+export function listNames(entries) {
+  const slots = { names: entries.slice(0, MAX_NAMES).map(nameOf).join(", "), n: entries.length - MAX_NAMES };
+  return slots.n > 0 ? text("more-names", slots) : slots.names;
+}
+
 /**
  * Fills in the icon, the name and the account of a row in the main list or in the trash.
  * @param {ParentNode} row
@@ -42,7 +51,9 @@ export function nameOf({ item, error }) {
 export function fillLabel(row, entry) {
   const { item, error } = entry;
   const name = nameOf(entry);
-  const account = item?.issuer ? item.account : "";
+  // Only the prefix tells a share from the one that has replaced it.
+  const prefix = item?.type === "share" && item.secret.split("$")[0];
+  const account = [item?.issuer && item.account, prefix].filter(Boolean).join(" · ");
 
   drawIcon(query(HTMLElement, "[data-icon]", row), name);
   query(HTMLElement, "[data-name]", row).textContent = name;
@@ -64,7 +75,7 @@ export class Row {
   /** The code that is shown. @type {string | null} */
   code = null;
   /**
-   * The TOTP time step of the code that is shown.
+   * The TOTP time step or the HOTP counter of the code that is shown.
    * @type {number | null}
    */
   #step = null;
@@ -108,12 +119,15 @@ export class Row {
 
   /**
    * Updates the row to a new revision of its entry. If a TOTP entry has changed, its code is discarded and computed
-   * again on the next tick. An HOTP code stays on screen.
+   * again on the next tick. An HOTP code stays on screen for as long as it is the entry's latest.
    * @param {Entry} entry
    */
   update(entry) {
     const { item, otp, error, format } = entry;
-    if (entry.blob !== this.entry.blob && otp?.type !== "hotp") [this.code, this.#step, this.#next] = [null, null, ""];
+    if (entry.blob !== this.entry.blob && !this.#showsLatestHotpOf(entry)) {
+      [this.code, this.#step, this.#next] = [null, null, ""];
+      for (const name of ["digits", "next-code"]) this.#find(name).textContent = "";
+    }
     this.entry = entry;
 
     fillLabel(this.element, entry);
@@ -136,9 +150,16 @@ export class Row {
     if (item?.type === "share") this.requestLink.setAttribute("href", `${path}#${entry.id}`);
   }
 
-  /** @param {string} code */
-  showCode(code) {
-    this.code = code;
+  /** @param {Entry} entry */
+  #showsLatestHotpOf({ otp }) {
+    const before = this.entry.otp;
+    if (otp?.type !== "hotp" || before?.type !== "hotp") return false;
+    return otp.counter - 1 === this.#step && otp.algorithm === before.algorithm && otp.digits === before.digits;
+  }
+
+  /** @param {string} code @param {number} counter its HOTP counter or its TOTP time step */
+  showCode(code, counter) {
+    [this.code, this.#step] = [code, counter];
     this.#find("digits").textContent = grouped(code);
     this.#find("code").hidden = false;
     this.#find("code").setAttribute("aria-label", text("copy-code", { code: grouped(code), name: this.name }));
@@ -170,9 +191,9 @@ export class Row {
       this.#step = now.counter;
       const { code, next } = await vault.codeOf(entry, seconds);
       // Discard the code if the entry was edited or the next time step began while the code was being computed.
-      if (this.#step !== now.counter) return;
+      if (this.#step !== now.counter || this.entry.blob !== entry.blob) return;
       this.#next = text("next", { code: grouped(next) });
-      this.showCode(code);
+      this.showCode(code, now.counter);
     }
 
     if (entry.otp.period !== USUAL_PERIOD) {

@@ -42,7 +42,7 @@ export function onSecret(name, fn) {
     await fn(secret);
   }
 
-  onSubmit(name, () => run(() => fn(field.value)));
+  onSubmit(name, () => run(() => fn(field.value), field));
   query(HTMLElement, '[data-press="scan-id"]', formOf(name)).addEventListener("click", () => run(scanSecret));
   toggleOf(name).addEventListener("click", () => setVisible(name, field.type === "password"));
   field.addEventListener("input", clearLater);

@@ -23,7 +23,7 @@ export const oldEntriesOf = ({ entries }) => entries.filter(({ format, error }) 
 /** @param {Vault} open */
 export async function render(open) {
   query(HTMLElement, "[data-old]").hidden = oldEntriesOf(open).length === 0;
-  input("offline").checked = (await offline.store()) !== null;
+  input("offline").checked = await offline.isOn();
 }
 
 /** Loads and shows the passkeys of the account. */
@@ -94,7 +94,11 @@ async function turnOfflineOn(open) {
 
 /** @param {Vault} open */
 async function turnOfflineOff(open) {
-  await open.copyTo(null);
+  await open.refresh();
+  const hasOthers = (await offline.copies.fingerprints()).some((it) => it !== open.identity.fingerprint);
+  const isOnServer = !open.isCopy && open.missing.length === 0 && !hasOthers;
+  if (!isOnServer && !(await confirm("discard", hasOthers ? text("other-copies") : ""))) return;
+
   await offline.turnOff();
   notify("offline-off");
 }
@@ -105,6 +109,10 @@ async function convertAll(open) {
   await open.convert(old);
   notify("converted", { n: old.length });
 }
+
+// This markup is the same for everybody, so it has no return address. The page's own sign-in link has one.
+const { search } = new URL(query(HTMLElement, "[data-sign-in]").dataset.signIn ?? "", location.href);
+for (const link of query(HTMLElement, ".vault-passkeys").querySelectorAll("a")) link.search = search;
 
 onPress("reveal-secret", () => withUnlock((open) => void showSecret(open.uuid).catch(showError)));
 onPress("show-export", exporting.open);

@@ -21,7 +21,7 @@ export async function showSecret(secret, { isInPlace = false, onSaved } = {}) {
     run(async () => {
       await onSaved?.();
       card.close("saved");
-    });
+    }, card);
 
   clearMessages();
   text.textContent = secret;

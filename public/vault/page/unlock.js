@@ -16,7 +16,7 @@ import { clearSecret, onSecret } from "./secret-form.js";
 /**
  * The reason for showing the dialog, which decides its text and buttons. With `secret-only`, the user cannot use a
  * passkey. With `keep-share`, they can also create a new vault.
- * @typedef {"confirm" | "secret-only" | "use-share" | "keep-share"} Purpose
+ * @typedef {"confirm" | "secret-only" | "use-share" | "keep-share" | "remnant"} Purpose
  * @typedef {(secret: string, isFromPasskey: boolean) => unknown} Accept throws to show an error and keep the dialog open
  */
 
@@ -103,5 +103,5 @@ onSecret("unlock", (text) =>
     false,
   ),
 );
-onPress("unlock-with-passkey", () => run(() => submit(secretFromPasskey(), true)));
+onPress("unlock-with-passkey", () => run(() => submit(secretFromPasskey(), true), modal));
 onPress("create-instead", () => modal.close("create"));

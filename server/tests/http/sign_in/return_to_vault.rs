@@ -11,7 +11,7 @@ const CREATE_PASSKEY: &str = "/forms/account/add/passkey";
 const DAY_SECS: u64 = 86_400;
 
 /// Returns `path` with a return address that leads to the vault. The address was issued to another browser, because the
-/// vault's cached HTML outlives the session that loaded it.
+/// vault's page can stay open for longer than the session that loaded it.
 async fn link_from_vault(app: &TestApp, path: &str) -> String {
     let vault = app.browser().open("/vault").await;
     let link = vault.attribute("a[href^='/sign-in?return=']", "href").expect("a link");

@@ -27,8 +27,8 @@ vault-locked = Ihr Tresor ist gesperrt
 vault-unlock-with-passkey = Mit Passkey entsperren
 vault-not-yours = Nicht Ihr Tresor?
     .remove = Aus diesem Browser entfernen
-vault-remove-copy = Auch die Offline-Kopie löschen?
-    .text = Dieser Browser vergisst den Passkey und löscht die verschlüsselten Kopien für die Offline-Nutzung. Der Tresor bleibt auf dem Server.
+vault-remove-copy = Offline-Kopie löschen?
+    .text = Dieser Browser vergisst Ihren Passkey und löscht die verschlüsselten Kopien für die Offline-Nutzung. Auf dem Server ändert sich nichts.
     .confirm = Aus diesem Browser entfernen
 vault-no-vault = Noch kein Tresor?
     .begin = Loslegen
@@ -59,7 +59,6 @@ vault-order = Sortierung
 vault-entries = Einträge
 vault-other-entries = Weitere Einträge
 vault-list-hint = Wählen Sie einen Eintrag, um seinen Code zu kopieren.
-vault-reload = Aktualisieren
 vault-relink = Dieser Passkey entsperrt einen anderen Tresor
     .text = Ein Passkey kann nur einen Tresor entsperren. Wenn Sie diesen Passkey hier verwenden, entsperrt er den anderen Tresor nicht mehr. Für den anderen Tresor brauchen Sie dann dessen Geheimcode oder einen weiteren Passkey.
     .confirm = Für diesen Tresor verwenden
@@ -77,6 +76,7 @@ vault-unlock-reason =
     .secret-only = Geben Sie Ihren Geheimcode ein, damit wir wissen, dass Sie den Tresor auch ohne diesen Passkey entsperren können.
     .use-share = Entsperren Sie Ihren Tresor, damit diese Seite Ihren Anteil lesen kann. Der Tresor wird danach sofort wieder gesperrt.
     .keep-share = Entsperren Sie Ihren Tresor, damit diese Seite Ihren Anteil hineinlegen kann. Der Tresor wird danach sofort wieder gesperrt.
+    .remnant = Verwenden Sie den Geheimcode oder den Passkey, der diesen Tresor bisher entsperrt hat.
 vault-show-typed = Geheimcode beim Tippen anzeigen
 vault-scan-secret = QR-Code des Geheimcodes scannen
 vault-save-secret = Speichern Sie Ihren Geheimcode
@@ -146,6 +146,7 @@ vault-delete = Diesen Tresor löschen
     .button = Tresor löschen
 vault-delete-question = Diesen Tresor löschen?
     .text = Das lässt sich nicht rückgängig machen. Ohne diese Einträge können Sie sich bei den zugehörigen Websites vielleicht nicht mehr anmelden.
+    .copies = Andere Geräte mit einer Offline-Kopie bieten an, sie zu entfernen. Bis dahin entsperrt Ihr Geheimcode diese Kopien weiterhin.
 vault-losing-entries =
     { $count ->
         [one] Sie verlieren 1 Eintrag.
@@ -215,7 +216,8 @@ vault-move = Ihr neuer Geheimcode
     .moving = Wir übertragen Ihre Einträge zum neuen Geheimcode. Lassen Sie diese Seite geöffnet.
     .failed = Ihre Einträge sind noch nicht alle übertragen, aber keiner ist verloren. Versuchen Sie es jetzt erneut, oder später, indem Sie den Tresor mit dem neuen Geheimcode entsperren.
     .moved = Fertig. Alle Ihre Einträge sind zum neuen Geheimcode übertragen. Den alten können Sie wegwerfen.
-    .left = Alles ist übertragen, bis auf die folgenden Einträge. Sie sind nicht lesbar, passen nicht in den Tresor oder wurden gerade auf einem anderen Gerät geändert. Sie liegen weiterhin unter Ihrem alten Geheimcode. Entsperren Sie den Tresor damit, um sie zu exportieren oder zu löschen.
+    .left = Alles ist übertragen, bis auf die folgenden Einträge. Sie sind nicht lesbar oder wurden manipuliert.
+    .overtaken = Ein anderes Gerät hat Ihren Tresor gelöscht oder seinen Geheimcode ersetzt, bevor diese Übertragung fertig war. Dieser Tresor enthält nur die bis dahin kopierten Einträge.
 vault-your-entries = Ihre Einträge
 vault-import-from-app = Aus einer anderen App importieren
     .text = Übernehmen Sie Ihre Einträge aus Google Authenticator, Aegis, 1Password und anderen Apps.
@@ -251,8 +253,8 @@ vault-restoring =
     }
 vault-updating =
     { $count ->
-        [one] 1 Eintrag in Ihrem Tresor erhält eine Notiz, Tags oder eine Anheftung.
-       *[other] { $count } Einträge in Ihrem Tresor erhalten Notizen, Tags oder Anheftungen.
+        [one] 1 Eintrag in Ihrem Tresor wird aktualisiert.
+       *[other] { $count } Einträge in Ihrem Tresor werden aktualisiert.
     }
 vault-known =
     { $count ->
@@ -273,7 +275,6 @@ vault-omitted = Die folgenden Daten lassen sich nicht in einen Tresor importiere
     .long-note = Notizen, die für ihren Eintrag zu lang sind
     .long-tags = Tags, die nicht in ihren Eintrag passen
     .damaged-note = Beschädigte Notizen, Tags und Anheftungen
-    .old-format = Notizen, Tags und Anheftungen für Ihre open2fa-Einträge, sofern Sie diese nicht zuerst umwandeln
     .no-key = Elemente ohne Einrichtungsschlüssel und ihre Notizen
     .passwords = Passwörter und Passkeys
     .fields = Zusätzliche Felder
@@ -287,6 +288,7 @@ vault-export = Einträge exportieren
     .format = Format
     .with-shares = Die Datei enthält auch Ihre Quorum-Anteile.
     .without-shares = Dieser Export lässt Ihre Quorum-Anteile aus. Nur die verschlüsselte Datei enthält sie.
+    .without-trash = Einträge im Papierkorb werden ausgelassen.
 vault-export-encrypted = Verschlüsselte Datei
     .text = Wählen Sie dies für eine Sicherung.
     .submit = Datei herunterladen
@@ -345,9 +347,9 @@ vault-note-converted =
         [one] 1 Eintrag wurde umgewandelt.
        *[other] { $count } Einträge wurden umgewandelt.
     }
-vault-note-reloaded = Ihre Einträge sind aktuell.
 vault-note-conflict = Dieser Eintrag wurde auf einem anderen Gerät geändert.
     .text = Wiederholen Sie Ihre Änderung, falls Sie sie noch brauchen.
+    .editing = Ihre Eingaben sind noch da. Prüfen Sie sie und speichern Sie erneut.
 vault-note-clock-ahead = Die Uhr dieses Geräts geht { $span } vor.
 vault-note-clock-behind = Die Uhr dieses Geräts geht { $span } nach.
 vault-note-clock = Ihre Codes stimmen trotzdem, denn der Tresor verwendet die Zeit des Servers.
@@ -367,8 +369,6 @@ vault-note-too-long = Der Name ist zu lang.
     .text = Dienst und Konto haben jeweils höchstens 200 Zeichen.
 vault-note-long-note = Die Notiz und die Tags sind zu lang.
     .text = Kürzen Sie sie. Ein Eintrag hat Platz für etwa 2.700 Buchstaben ohne Akzente.
-vault-note-old-format = Ihr Tresor hat diesen Eintrag im Format des Programms open2fa.
-    .text = Wandeln Sie den Eintrag um, um ihm eine Notiz oder Tags zu geben oder ihn anzuheften.
 vault-note-migration = Dieser Export aus Google Authenticator ist nicht lesbar.
     .text = Exportieren Sie Ihre Einträge noch einmal aus dieser App und verwenden Sie den neuen QR-Code oder Link.
 vault-note-not-for-open2fa = Das Programm open2fa kann diesen Eintrag nicht verwenden.
@@ -447,7 +447,7 @@ vault-note-not-new-secret = Das ist nicht Ihr neuer Geheimcode.
 vault-note-not-replaced = Ihr Geheimcode ist noch nicht vollständig ersetzt.
     .text = Einige Einträge liegen vielleicht noch unter dem alten Geheimcode. Behalten Sie vorerst beide.
 vault-note-not-deleted = Ein anderes Gerät hat gerade einen Eintrag hinzugefügt.
-    .text = Bis auf das gerade Hinzugefügte wurde alles in Ihrem Tresor gelöscht. Prüfen Sie, ob Sie den Rest noch brauchen, und löschen Sie den Tresor dann erneut.
+    .text = Der Tresor wurde nicht gelöscht. Prüfen Sie, ob Sie den neuen Eintrag brauchen, und löschen Sie den Tresor dann erneut.
 vault-note-vault-deleted = Ihr Tresor wurde gelöscht.
 vault-note-passkey-removed = Dieser Passkey entsperrt keinen Tresor mehr.
 vault-note-choose-again = Der Tresor wurde während des Imports gesperrt. Wählen Sie die Datei erneut.
@@ -464,8 +464,6 @@ vault-note-step-up = Bestätigen Sie zuerst mit Ihrem Passkey.
     .text = Wenn Sie festlegen, welche Passkeys Ihren Tresor entsperren, ändern Sie Ihr Konto. Deshalb müssen wir prüfen, ob Sie es sind. Kehren Sie nach der Bestätigung zu diesem Tab zurück und versuchen Sie es erneut.
 vault-note-passkey-added = Dieser Passkey entsperrt jetzt Ihren Tresor.
     .text = Bewahren Sie auch den Geheimcode auf, falls Sie den Passkey verlieren.
-vault-note-copy = Der Server ist nicht erreichbar.
-    .text = Sie sehen die Offline-Kopie auf diesem Gerät, die sich nicht bearbeiten lässt.
 vault-note-offline-on = Sie können diesen Tresor jetzt offline öffnen.
     .text = Dieser Browser behält eine verschlüsselte Kopie, bis Sie dies ausschalten oder sich abmelden.
 vault-note-offline-off = Die Kopie auf diesem Gerät wurde gelöscht.
@@ -484,3 +482,57 @@ vault-note-unavailable = Der Dienst ist vorübergehend nicht verfügbar.
 vault-note-failed = Etwas ist schiefgegangen.
     .text = Laden Sie die Seite neu und versuchen Sie es noch einmal.
 vault-step-up = In neuem Tab bestätigen
+vault-has-copy = Dieser Browser hat eine Offline-Kopie.
+    .remove = Kopie entfernen
+vault-copy-from = Sie sehen eine Kopie vom { $time }, die sich nicht bearbeiten lässt.
+    .undated = Sie sehen eine frühere Kopie, die sich nicht bearbeiten lässt.
+vault-remnant = Dieses Gerät hat noch eine Offline-Kopie des Tresors.
+    .open = Kopie öffnen
+    .remove = Kopie entfernen
+vault-other-copies = Dieser Browser hat auch Offline-Kopien für andere Geheimcodes.
+    .text = Wenn Sie Ihren Geheimcode ersetzt haben, entsperrt der alte hier weiterhin seine Kopie.
+    .remove = Andere Kopien entfernen
+vault-discard = Von diesem Gerät löschen?
+    .text = Das lässt sich nicht rückgängig machen, und dieses Gerät hat vielleicht die letzte Kopie. Exportieren Sie zuerst die Einträge, die Sie noch brauchen.
+    .confirm = Von diesem Gerät löschen
+vault-missing =
+    { $count ->
+        [one] Dieses Gerät hat 1 Eintrag, der auf dem Server fehlt:
+       *[other] Dieses Gerät hat { $count } Einträge, die auf dem Server fehlen:
+    }
+    .text = Laden Sie das Fehlende hoch, sofern Sie nicht auf einem anderen Gerät etwas gelöscht oder Ihren Geheimcode ersetzt haben.
+    .upload = Auf den Server hochladen
+vault-questions = Ihr Tresor hat die Einrichtungsschlüssel dieser Einträge schon. Wählen Sie, was mit den Unterschieden geschehen soll.
+    .for-all = Für alle wählen
+    .both = Beide Einträge behalten
+    .update = Meinen Eintrag aktualisieren
+    .keep = Nur meinen Eintrag behalten
+vault-choice-for = Was mit { $name } geschehen soll
+vault-differs = { $aspect }: { $known } in Ihrem Tresor, { $given } im neuen Eintrag.
+    .name = Name
+    .note = Der neue Eintrag hat eine andere Notiz. Beim Aktualisieren bleiben beide Notizen erhalten.
+    .pinned = Der neue Eintrag ist angeheftet.
+vault-repeated =
+    { $count ->
+        [one] 1 Eintrag wiederholt einen anderen und wird mit ihm zusammengeführt.
+       *[other] { $count } Einträge wiederholen andere und werden mit ihnen zusammengeführt.
+    }
+vault-note-uploaded =
+    { $count ->
+        [one] 1 Eintrag wurde hochgeladen.
+       *[other] { $count } Einträge wurden hochgeladen.
+    }
+vault-note-replaced = Der Geheimcode dieses Tresors wurde ersetzt.
+    .text = Entsperren Sie Ihren Tresor mit dem neuen Geheimcode. Wenn Sie ihn nicht selbst ersetzt haben, kannte jemand anderes den alten.
+vault-note-was-deleted = Dieser Tresor wurde gelöscht.
+    .text = Wenn Sie ihn nicht selbst gelöscht haben, kannte jemand anderes seinen Geheimcode.
+vault-note-remnant = Diese Kopie lässt sich nicht ändern.
+    .text = Um ihre Einträge zu behalten, exportieren Sie sie und importieren Sie sie in einen anderen Tresor.
+vault-note-missing-first = Einige Ihrer Einträge fehlen auf dem Server.
+    .text = Laden Sie sie hoch oder löschen Sie sie von diesem Gerät, und ersetzen Sie dann Ihren Geheimcode.
+vault-note-no-room = Ihr Tresor ist zu voll. Freie Plätze: { $room }.
+    .text = Er fasst bis zu 1.000 Einträge, einschließlich der im Papierkorb. Es wird nur etwas hinzugefügt, wenn alles hineinpasst.
+vault-note-differs = Ihr Tresor hat diesen Einrichtungsschlüssel schon, mit anderen Angaben.
+    .text = Noch wurde nichts gespeichert. Wählen Sie unten, was geschehen soll.
+vault-note-edit-deleted = Dieser Eintrag wurde auf einem anderen Gerät gelöscht.
+    .text = Ihre Eingaben sind noch da. Speichern Sie erneut, um den Eintrag zurückzuholen.

@@ -27,8 +27,8 @@ vault-locked = Your vault is locked
 vault-unlock-with-passkey = Unlock with your passkey
 vault-not-yours = Not your vault?
     .remove = Remove it from this browser
-vault-remove-copy = Delete the offline copy too?
-    .text = This browser will forget the passkey, and delete the encrypted copies that it keeps for offline use. The vault stays on the server.
+vault-remove-copy = Delete the offline copy?
+    .text = This browser will forget your passkey, and delete the encrypted copies that it keeps for offline use. Nothing changes on the server.
     .confirm = Remove from this browser
 vault-no-vault = No vault yet?
     .begin = Get started
@@ -59,7 +59,6 @@ vault-order = Sort order
 vault-entries = Entries
 vault-other-entries = Other entries
 vault-list-hint = Select an entry to copy its code.
-vault-reload = Refresh
 vault-relink = This passkey unlocks another vault
     .text = A passkey can unlock only one vault. If you use this passkey here, it will stop unlocking the other vault. To open the other vault, you’ll then need its secret or another passkey.
     .confirm = Use for this vault
@@ -77,6 +76,7 @@ vault-unlock-reason =
     .secret-only = Enter your vault secret, so that we know you can still unlock the vault without this passkey.
     .use-share = Unlock your vault so that this page can read your share. The vault is locked again straight away.
     .keep-share = Unlock your vault so that this page can add your share to it. The vault is locked again straight away.
+    .remnant = Use the secret or the passkey that unlocked this vault before.
 vault-show-typed = Show the secret as you type
 vault-scan-secret = Scan the secret’s QR code
 vault-save-secret = Save your vault secret
@@ -147,6 +147,7 @@ vault-delete = Delete this vault
     .button = Delete vault
 vault-delete-question = Delete this vault?
     .text = You can’t undo this. Without these entries, you may not be able to sign in to the websites that they belong to.
+    .copies = Other devices that keep an offline copy will offer to remove it. Until then, your secret still unlocks those copies.
 vault-losing-entries =
     { $count ->
         [one] You will lose 1 entry.
@@ -216,7 +217,8 @@ vault-move = Your new vault secret
     .moving = We’re moving your entries to the new secret. Keep this page open.
     .failed = We haven’t finished moving your entries, but none of them is lost. Try again now, or later by unlocking your vault with the new secret.
     .moved = We’ve finished. All your entries have moved to the new secret, so you can throw the old one away.
-    .left = We’ve moved everything except the entries below. Each of them is unreadable, doesn’t fit in the vault, or was just changed on another device. They’re still stored under your old secret. Unlock the vault with the old secret to export or delete them.
+    .left = We’ve moved everything except the entries below, which can’t be read or have been tampered with.
+    .overtaken = Another device deleted your vault or replaced its secret before this move had finished. This vault has only the entries that were copied until then.
 vault-your-entries = Your entries
 vault-import-from-app = Import from another app
     .text = Bring your entries from Google Authenticator, Aegis, 1Password and others.
@@ -252,8 +254,8 @@ vault-restoring =
     }
 vault-updating =
     { $count ->
-        [one] 1 entry in your vault will gain a note, tags or a pin.
-       *[other] { $count } entries in your vault will gain notes, tags or pins.
+        [one] 1 entry in your vault will be updated.
+       *[other] { $count } entries in your vault will be updated.
     }
 vault-known =
     { $count ->
@@ -274,7 +276,6 @@ vault-omitted = The following data can’t be imported into a vault. If you need
     .long-note = Notes that are too long for their entry
     .long-tags = Tags that don’t fit into their entry
     .damaged-note = Notes, tags and pins that are damaged
-    .old-format = Notes, tags and pins for your open2fa entries, unless you convert those first
     .no-key = Items without a setup key, and their notes
     .passwords = Passwords and passkeys
     .fields = Additional fields
@@ -288,6 +289,7 @@ vault-export = Export your entries
     .format = Format
     .with-shares = The file includes your quorum shares.
     .without-shares = This export leaves out your quorum shares. Only the encrypted file includes them.
+    .without-trash = Entries in the trash are left out.
 vault-export-encrypted = Encrypted file
     .text = Choose this for a backup.
     .submit = Download file
@@ -346,9 +348,9 @@ vault-note-converted =
         [one] Converted 1 entry.
        *[other] Converted { $count } entries.
     }
-vault-note-reloaded = Your entries are up to date.
 vault-note-conflict = This entry was changed on another device.
     .text = Make your change again if you still need it.
+    .editing = What you typed is still here. Check it, and save again.
 vault-note-clock-ahead = The clock of this device is { $span } fast.
 vault-note-clock-behind = The clock of this device is { $span } slow.
 vault-note-clock = Your codes are still correct, because the vault uses the server’s time.
@@ -368,8 +370,6 @@ vault-note-too-long = The name is too long.
     .text = Use at most 200 characters for the service and for the account.
 vault-note-long-note = The note and the tags are too long.
     .text = Shorten them. An entry has room for about 2,700 letters without accents.
-vault-note-old-format = Your vault has this entry in the open2fa program’s format.
-    .text = Convert the entry to give it a note, tags or a pin.
 vault-note-migration = This Google Authenticator export can’t be read.
     .text = Export your entries from that app again, and use the new QR code or link.
 vault-note-not-for-open2fa = The open2fa program can’t use this entry.
@@ -448,7 +448,7 @@ vault-note-not-new-secret = That’s not your new secret.
 vault-note-not-replaced = We haven’t finished replacing your secret.
     .text = Some entries may still be stored under the old secret. Keep both secrets for now.
 vault-note-not-deleted = Another device has just added an entry.
-    .text = We’ve deleted everything in your vault except what was just added. Check whether you need what is left, then delete the vault again.
+    .text = The vault was not deleted. Check whether you need the new entry, then delete the vault again.
 vault-note-vault-deleted = Your vault was deleted.
 vault-note-passkey-removed = This passkey no longer unlocks a vault.
 vault-note-choose-again = The vault was locked during your import. Choose the file again.
@@ -465,8 +465,6 @@ vault-note-step-up = Confirm with your passkey first.
     .text = Choosing which passkeys unlock your vault is a change to your account, so we need to check that it’s you. When you’ve confirmed, return to this tab and try again.
 vault-note-passkey-added = This passkey now unlocks your vault.
     .text = Keep the vault secret too, in case you lose the passkey.
-vault-note-copy = We can’t reach the server.
-    .text = You’re seeing the offline copy on this device, which you can’t edit.
 vault-note-offline-on = You can now open this vault offline.
     .text = This browser keeps an encrypted copy until you turn this off or sign out.
 vault-note-offline-off = The copy on this device was deleted.
@@ -485,3 +483,57 @@ vault-note-unavailable = The service is temporarily unavailable.
 vault-note-failed = Something went wrong.
     .text = Reload the page and try again.
 vault-step-up = Confirm in a new tab
+vault-has-copy = This browser keeps an offline copy.
+    .remove = Remove the copy
+vault-copy-from = You’re seeing a copy from { $time }, which you can’t edit.
+    .undated = You’re seeing an earlier copy, which you can’t edit.
+vault-remnant = This device still has an offline copy of the vault.
+    .open = Open the copy
+    .remove = Remove the copy
+vault-other-copies = This browser also keeps offline copies for other vault secrets.
+    .text = If you have replaced your secret, the old one still unlocks its copy here.
+    .remove = Remove the other copies
+vault-discard = Delete from this device?
+    .text = You can’t undo this, and this device may have the last copy. If you still need any of these entries, export them first.
+    .confirm = Delete from this device
+vault-missing =
+    { $count ->
+        [one] This device has 1 entry that is missing on the server:
+       *[other] This device has { $count } entries that are missing on the server:
+    }
+    .text = Upload what is missing, unless you deleted it or replaced your secret on another device.
+    .upload = Upload to the server
+vault-questions = Your vault already has the setup keys of these entries. Choose what to do about the differences.
+    .for-all = Choose for all of them
+    .both = Keep both entries
+    .update = Update the entry in my vault
+    .keep = Keep only the entry in my vault
+vault-choice-for = What to do with { $name }
+vault-differs = { $aspect }: { $known } in your vault, { $given } in the new entry.
+    .name = Name
+    .note = The new entry has another note. An update keeps both notes.
+    .pinned = The new entry is pinned.
+vault-repeated =
+    { $count ->
+        [one] 1 entry is a repeat of another, and is combined with it.
+       *[other] { $count } entries are repeats of others, and are combined with them.
+    }
+vault-note-uploaded =
+    { $count ->
+        [one] Uploaded 1 entry.
+       *[other] Uploaded { $count } entries.
+    }
+vault-note-replaced = This vault’s secret was replaced.
+    .text = Unlock your vault with the new secret. If you didn’t replace it, someone else knew the old one.
+vault-note-was-deleted = This vault was deleted.
+    .text = If you didn’t delete it, someone else knew its secret.
+vault-note-remnant = You can’t change this copy.
+    .text = To keep its entries, export them, and import them into another vault.
+vault-note-missing-first = Some of your entries are missing on the server.
+    .text = Upload them or delete them from this device, then replace your secret.
+vault-note-no-room = Your vault is too full. Free places: { $room }.
+    .text = It holds up to 1,000 entries, including those in the trash. Nothing is added unless everything fits.
+vault-note-differs = Your vault already has this setup key, with other details.
+    .text = Nothing was saved yet. Choose below what to do.
+vault-note-edit-deleted = This entry was deleted on another device.
+    .text = What you typed is still here. Save again to bring the entry back.

@@ -27,8 +27,8 @@ vault-locked = Votre coffre est verrouillé
 vault-unlock-with-passkey = Déverrouiller avec votre clé d’accès
 vault-not-yours = Ce n’est pas votre coffre ?
     .remove = Le retirer de ce navigateur
-vault-remove-copy = Supprimer aussi la copie hors ligne ?
-    .text = Ce navigateur oubliera la clé d’accès et supprimera les copies chiffrées qu’il garde pour une utilisation hors ligne. Le coffre reste sur le serveur.
+vault-remove-copy = Supprimer la copie hors ligne ?
+    .text = Ce navigateur oubliera votre clé d’accès et supprimera les copies chiffrées qu’il garde pour une utilisation hors ligne. Rien ne change sur le serveur.
     .confirm = Retirer de ce navigateur
 vault-no-vault = Pas encore de coffre ?
     .begin = Commencer
@@ -59,7 +59,6 @@ vault-order = Ordre de tri
 vault-entries = Entrées
 vault-other-entries = Autres entrées
 vault-list-hint = Sélectionnez une entrée pour copier son code.
-vault-reload = Actualiser
 vault-relink = Cette clé d’accès déverrouille un autre coffre
     .text = Une clé d’accès ne peut déverrouiller qu’un seul coffre. Si vous utilisez cette clé ici, elle ne déverrouillera plus l’autre coffre. Pour ouvrir l’autre coffre, il vous faudra alors son code secret ou une autre clé d’accès.
     .confirm = Utiliser pour ce coffre
@@ -77,6 +76,7 @@ vault-unlock-reason =
     .secret-only = Saisissez le code secret du coffre, afin que nous sachions que vous pouvez le déverrouiller sans cette clé d’accès.
     .use-share = Déverrouillez votre coffre pour que cette page puisse lire votre part. Le coffre sera aussitôt reverrouillé.
     .keep-share = Déverrouillez votre coffre pour que cette page puisse y ajouter votre part. Le coffre sera aussitôt reverrouillé.
+    .remnant = Utilisez le code secret ou la clé d’accès qui déverrouillait ce coffre.
 vault-show-typed = Afficher le code secret pendant la saisie
 vault-scan-secret = Scanner le code QR du code secret
 vault-save-secret = Enregistrez le code secret du coffre
@@ -146,6 +146,7 @@ vault-delete = Supprimer ce coffre
     .button = Supprimer le coffre
 vault-delete-question = Supprimer ce coffre ?
     .text = Cette action est irréversible. Sans ces entrées, vous ne pourrez peut-être plus vous connecter aux sites correspondants.
+    .copies = Les autres appareils qui gardent une copie hors ligne proposeront de la retirer. D’ici là, votre code secret déverrouille encore ces copies.
 vault-losing-entries =
     { $count ->
         [one] Vous perdrez 1 entrée.
@@ -215,7 +216,8 @@ vault-move = Votre nouveau code secret
     .moving = Nous transférons vos entrées vers le nouveau code secret. Gardez cette page ouverte.
     .failed = Le transfert de vos entrées n’est pas terminé, mais aucune n’est perdue. Réessayez maintenant, ou plus tard en déverrouillant le coffre avec le nouveau code secret.
     .moved = C’est terminé. Toutes vos entrées sont passées au nouveau code secret, et vous pouvez jeter l’ancien.
-    .left = Tout a été transféré, sauf les entrées ci-dessous. Elles sont illisibles, ne tiennent pas dans le coffre ou viennent d’être modifiées sur un autre appareil. Elles restent sous l’ancien code secret. Déverrouillez le coffre avec celui-ci pour les exporter ou les supprimer.
+    .left = Tout a été transféré, sauf les entrées ci-dessous, qui sont illisibles ou ont été altérées.
+    .overtaken = Un autre appareil a supprimé votre coffre ou remplacé son code secret avant la fin de ce transfert. Ce coffre ne contient que les entrées copiées jusque-là.
 vault-your-entries = Vos entrées
 vault-import-from-app = Importer depuis une autre application
     .text = Récupérez vos entrées de Google Authenticator, Aegis, 1Password et d’autres applications.
@@ -251,8 +253,8 @@ vault-restoring =
     }
 vault-updating =
     { $count ->
-        [one] 1 entrée de votre coffre recevra une note, des étiquettes ou une épingle.
-       *[other] { $count } entrées de votre coffre recevront des notes, des étiquettes ou des épingles.
+        [one] 1 entrée de votre coffre sera mise à jour.
+       *[other] { $count } entrées de votre coffre seront mises à jour.
     }
 vault-known =
     { $count ->
@@ -273,7 +275,6 @@ vault-omitted = Les données suivantes ne peuvent pas être importées dans un c
     .long-note = Notes trop longues pour leur entrée
     .long-tags = Étiquettes qui ne tiennent pas dans leur entrée
     .damaged-note = Notes, étiquettes et épingles endommagées
-    .old-format = Notes, étiquettes et épingles de vos entrées open2fa, sauf si vous les convertissez d’abord
     .no-key = Éléments sans clé de configuration, et leurs notes
     .passwords = Mots de passe et clés d’accès
     .fields = Champs supplémentaires
@@ -287,6 +288,7 @@ vault-export = Exporter vos entrées
     .format = Format
     .with-shares = Le fichier contient aussi vos parts de quorum.
     .without-shares = Cet export omet vos parts de quorum. Seul le fichier chiffré les contient.
+    .without-trash = Les entrées de la corbeille sont omises.
 vault-export-encrypted = Fichier chiffré
     .text = Choisissez ce format pour une sauvegarde.
     .submit = Télécharger le fichier
@@ -345,9 +347,9 @@ vault-note-converted =
         [one] 1 entrée a été convertie.
        *[other] { $count } entrées ont été converties.
     }
-vault-note-reloaded = Vos entrées sont à jour.
 vault-note-conflict = Cette entrée a été modifiée sur un autre appareil.
     .text = Refaites votre modification si nécessaire.
+    .editing = Votre saisie est toujours là. Vérifiez-la, puis enregistrez à nouveau.
 vault-note-clock-ahead = L’horloge de cet appareil avance de { $span }.
 vault-note-clock-behind = L’horloge de cet appareil retarde de { $span }.
 vault-note-clock = Vos codes restent corrects, car le coffre utilise l’heure du serveur.
@@ -367,8 +369,6 @@ vault-note-too-long = Le nom est trop long.
     .text = Utilisez au plus 200 caractères pour le service et pour le compte.
 vault-note-long-note = La note et les étiquettes sont trop longues.
     .text = Raccourcissez-les. Une entrée peut contenir environ 2 700 lettres sans accents.
-vault-note-old-format = Votre coffre contient cette entrée au format du programme open2fa.
-    .text = Convertissez l’entrée pour lui ajouter une note ou des étiquettes, ou pour l’épingler.
 vault-note-migration = Cet export de Google Authenticator est illisible.
     .text = Exportez à nouveau vos entrées depuis cette application, puis utilisez le nouveau code QR ou le nouveau lien.
 vault-note-not-for-open2fa = Le programme open2fa ne peut pas utiliser cette entrée.
@@ -447,7 +447,7 @@ vault-note-not-new-secret = Ce n’est pas votre nouveau code secret.
 vault-note-not-replaced = Le remplacement de votre code secret n’est pas terminé.
     .text = Certaines entrées sont peut-être encore sous l’ancien code secret. Gardez les deux pour l’instant.
 vault-note-not-deleted = Un autre appareil vient d’ajouter une entrée.
-    .text = Tout le contenu de votre coffre a été supprimé, sauf ce qui vient d’être ajouté. Vérifiez si vous avez besoin de ce qui reste, puis supprimez à nouveau le coffre.
+    .text = Le coffre n’a pas été supprimé. Vérifiez si vous avez besoin de la nouvelle entrée, puis supprimez à nouveau le coffre.
 vault-note-vault-deleted = Votre coffre a été supprimé.
 vault-note-passkey-removed = Cette clé d’accès ne déverrouille plus de coffre.
 vault-note-choose-again = Le coffre a été verrouillé pendant l’importation. Choisissez à nouveau le fichier.
@@ -464,8 +464,6 @@ vault-note-step-up = Confirmez d’abord avec votre clé d’accès.
     .text = Choisir les clés d’accès qui déverrouillent votre coffre modifie votre compte. Nous devons donc vérifier qu’il s’agit bien de vous. Après avoir confirmé, revenez à cet onglet et réessayez.
 vault-note-passkey-added = Cette clé d’accès déverrouille désormais votre coffre.
     .text = Conservez aussi le code secret du coffre, au cas où vous perdriez la clé d’accès.
-vault-note-copy = Le serveur est injoignable.
-    .text = Vous consultez la copie hors ligne de cet appareil, qui n’est pas modifiable.
 vault-note-offline-on = Vous pouvez maintenant ouvrir ce coffre hors ligne.
     .text = Ce navigateur garde une copie chiffrée jusqu’à ce que vous désactiviez cette option ou vous déconnectiez.
 vault-note-offline-off = La copie sur cet appareil a été supprimée.
@@ -484,3 +482,57 @@ vault-note-unavailable = Le service est momentanément indisponible.
 vault-note-failed = Une erreur s’est produite.
     .text = Rechargez la page et réessayez.
 vault-step-up = Confirmer dans un nouvel onglet
+vault-has-copy = Ce navigateur garde une copie hors ligne.
+    .remove = Retirer la copie
+vault-copy-from = Vous consultez une copie du { $time }, qui n’est pas modifiable.
+    .undated = Vous consultez une copie antérieure, qui n’est pas modifiable.
+vault-remnant = Cet appareil a encore une copie hors ligne du coffre.
+    .open = Ouvrir la copie
+    .remove = Retirer la copie
+vault-other-copies = Ce navigateur garde aussi des copies hors ligne pour d’autres codes secrets.
+    .text = Si vous avez remplacé votre code secret, l’ancien déverrouille encore sa copie ici.
+    .remove = Retirer les autres copies
+vault-discard = Supprimer de cet appareil ?
+    .text = Cette action est irréversible, et cet appareil a peut-être la dernière copie. Exportez d’abord les entrées dont vous avez encore besoin.
+    .confirm = Supprimer de cet appareil
+vault-missing =
+    { $count ->
+        [one] Cet appareil a 1 entrée qui manque sur le serveur :
+       *[other] Cet appareil a { $count } entrées qui manquent sur le serveur :
+    }
+    .text = Envoyez ce qui manque, sauf si vous l’avez supprimé ou si vous avez remplacé votre code secret sur un autre appareil.
+    .upload = Envoyer au serveur
+vault-questions = Votre coffre contient déjà les clés de configuration de ces entrées. Choisissez que faire des différences.
+    .for-all = Choisir pour toutes
+    .both = Garder les deux entrées
+    .update = Mettre à jour mon entrée
+    .keep = Ne garder que mon entrée
+vault-choice-for = Que faire de { $name }
+vault-differs = { $aspect } : { $known } dans votre coffre, { $given } dans la nouvelle entrée.
+    .name = Nom
+    .note = La nouvelle entrée a une autre note. Une mise à jour garde les deux notes.
+    .pinned = La nouvelle entrée est épinglée.
+vault-repeated =
+    { $count ->
+        [one] 1 entrée en répète une autre et sera fusionnée avec elle.
+       *[other] { $count } entrées en répètent d’autres et seront fusionnées avec elles.
+    }
+vault-note-uploaded =
+    { $count ->
+        [one] 1 entrée a été envoyée.
+       *[other] { $count } entrées ont été envoyées.
+    }
+vault-note-replaced = Le code secret de ce coffre a été remplacé.
+    .text = Déverrouillez votre coffre avec le nouveau code secret. Si vous ne l’avez pas remplacé vous-même, quelqu’un d’autre connaissait l’ancien.
+vault-note-was-deleted = Ce coffre a été supprimé.
+    .text = Si vous ne l’avez pas supprimé vous-même, quelqu’un d’autre connaissait son code secret.
+vault-note-remnant = Cette copie n’est pas modifiable.
+    .text = Pour garder ses entrées, exportez-les, puis importez-les dans un autre coffre.
+vault-note-missing-first = Certaines de vos entrées manquent sur le serveur.
+    .text = Envoyez-les ou supprimez-les de cet appareil, puis remplacez votre code secret.
+vault-note-no-room = Votre coffre est trop plein. Places libres : { $room }.
+    .text = Il peut contenir jusqu’à 1 000 entrées, corbeille comprise. Rien n’est ajouté si tout ne tient pas.
+vault-note-differs = Votre coffre contient déjà cette clé de configuration, avec d’autres détails.
+    .text = Rien n’a encore été enregistré. Choisissez ci-dessous que faire.
+vault-note-edit-deleted = Cette entrée a été supprimée sur un autre appareil.
+    .text = Votre saisie est toujours là. Enregistrez à nouveau pour rétablir l’entrée.

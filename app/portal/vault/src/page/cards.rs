@@ -104,6 +104,10 @@ fn SecretCard(viewer: Viewer) -> impl IntoView {
             <p class="vault-aside">
                 {t!("vault-no-vault")}" "<VaultButton press="show-begin" label=t!("vault-no-vault", "begin") kind=Kind::Quiet />
             </p>
+            <p class="vault-aside" data-if-offline="yes" hidden=true>
+                {t!("vault-has-copy")}" "
+                <VaultButton press="remove-from-browser" label=t!("vault-has-copy", "remove") kind=Kind::Quiet />
+            </p>
         </section>
     }
 }

@@ -107,6 +107,49 @@ pub fn MessageArea() -> impl IntoView {
     view! { <div class="vault-says" data-says=""></div> }
 }
 
+/// Where a script says that the page shows a copy, and of when, while the server cannot be reached.
+#[component]
+pub fn CopyNotice() -> impl IntoView {
+    view! { <p class="dialog-warning" role="status" data-copy-notice=""></p> }
+}
+
+/// Where a script lists the new entries whose key the vault already has, each with its differences and a choice.
+#[component]
+pub fn Questions() -> impl IntoView {
+    view! {
+        <div class="vault-questions" data-questions="" hidden=true>
+            <p>{t!("vault-questions")}</p>
+            <select class="input" aria-label=t!("vault-questions", "for-all") autocomplete="off" data-for-all="">
+                <option value="">{t!("vault-questions", "for-all")}</option>
+                <Choices />
+            </select>
+            <ul></ul>
+        </div>
+    }
+}
+
+#[component]
+pub fn QuestionTemplate() -> impl IntoView {
+    view! {
+        <template data-question="">
+            <li>
+                <strong translate="no"></strong>
+                <div data-aspects=""></div>
+                <select class="input" aria-label=t!("vault-questions", "for-all") autocomplete="off"><Choices /></select>
+            </li>
+        </template>
+    }
+}
+
+#[component]
+fn Choices() -> impl IntoView {
+    view! {
+        <option value="both">{t!("vault-questions", "both")}</option>
+        <option value="update">{t!("vault-questions", "update")}</option>
+        <option value="keep">{t!("vault-questions", "keep")}</option>
+    }
+}
+
 #[component]
 pub fn Field(
     #[prop(into)] id: String,
@@ -191,7 +234,7 @@ pub fn AnnotationFields(id_prefix: &'static str) -> impl IntoView {
                 spellcheck="false"
                 translate="no"
                 aria-describedby=hint_id.clone()
-                data-errors="long-note old-format"
+                data-errors="long-note"
             ></textarea>
             <p class="hint" id=hint_id.clone()>{t!("vault-entry-note", "hint")}</p>
         </div>

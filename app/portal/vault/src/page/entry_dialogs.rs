@@ -3,8 +3,8 @@
 use postern_web::ui::prelude::*;
 
 use super::controls::{
-    AnnotationFields, ConfirmDialog, Dialog, DialogActions, Field, FileField, NameFields, ScriptForm, SettingFields,
-    VaultButton,
+    AnnotationFields, ConfirmDialog, CopyNotice, Dialog, DialogActions, Field, FileField, NameFields, QuestionTemplate,
+    Questions, ScriptForm, SettingFields, VaultButton,
 };
 
 #[component]
@@ -13,7 +13,9 @@ pub fn EntryDialogs() -> impl IntoView {
         <AddDialog />
         <EditDialog />
         <EntryMenu />
+        <QuestionTemplate />
         <Dialog name="qr">
+            <CopyNotice />
             <p class="dialog-warning" data-shows="key">{t!("vault-show-qr", "key")}</p>
             <p class="dialog-warning" data-shows="share">{t!("vault-show-qr", "share")}</p>
             <div class="vault-secret">
@@ -59,6 +61,7 @@ fn AddDialog() -> impl IntoView {
                         <p class="hint" id="add-old-hint">{t!("vault-open2fa-format-hint")}</p>
                     </div>
                 </SettingFields>
+                <Questions />
                 <DialogActions><Submit label=t!("vault-add", "short") /></DialogActions>
             </ScriptForm>
         </Dialog>
@@ -69,6 +72,7 @@ fn AddDialog() -> impl IntoView {
 fn EditDialog() -> impl IntoView {
     view! {
         <Dialog name="entry">
+            <CopyNotice />
             <ScriptForm action="change">
                 <NameFields id_prefix="edit" />
                 <p data-show-note="" hidden=true><VaultButton press="show-note" label=t!("vault-show-note") kind=Kind::Outlined /></p>

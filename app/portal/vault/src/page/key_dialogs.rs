@@ -4,7 +4,7 @@
 use postern_web::ui::prelude::*;
 
 use super::Sheet;
-use super::controls::{ConfirmDialog, Dialog, MessageArea, SecretForm, VaultButton};
+use super::controls::{ConfirmDialog, CopyNotice, Dialog, MessageArea, SecretForm, VaultButton};
 
 #[component]
 pub(super) fn KeyDialogs(sheet: Sheet) -> impl IntoView {
@@ -37,6 +37,7 @@ fn UnlockDialog() -> impl IntoView {
             <p class="quiet" data-purpose="secret-only">{t!("vault-unlock-reason", "secret-only")}</p>
             <p class="quiet" data-purpose="use-share">{t!("vault-unlock-reason", "use-share")}</p>
             <p class="quiet" data-purpose="keep-share">{t!("vault-unlock-reason", "keep-share")}</p>
+            <p class="quiet" data-purpose="remnant">{t!("vault-unlock-reason", "remnant")}</p>
             <div class="stack" data-with-passkey="">
                 <VaultButton press="unlock-with-passkey" label=t!("vault-unlock-with-passkey") icon=IconName::Key kind=Kind::Outlined />
             </div>
@@ -57,6 +58,7 @@ fn SheetDialog(sheet: Sheet) -> impl IntoView {
         <dialog class="modal vault-dialog vault-sheet" id="sheet" aria-labelledby="sheet-heading" data-dialog="sheet">
             <h2 id="sheet-heading" tabindex="-1" autofocus=true>{t!("vault-save-secret")}</h2>
             <p class="quiet">{t!("vault-save-secret", "text")}</p>
+            <CopyNotice />
             <MessageArea />
             <div class="vault-secret">
                 <div class="on-paper">

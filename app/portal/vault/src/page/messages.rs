@@ -68,6 +68,9 @@ pub fn KeyMessages() -> impl IntoView {
         ("mistyped", Refused, message!("vault-note-mistyped")),
         ("nothing-stored", Wait, message!("vault-note-nothing-stored")),
         ("emptied", Wait, message!("vault-note-emptied")),
+        ("ended-replaced", Wait, message!("vault-note-replaced")),
+        ("ended-deleted", Wait, message!("vault-note-was-deleted")),
+        ("no-room", Refused, Message::new(t!("vault-note-no-room", room = "{room}"), t!("vault-note-no-room", "text"))),
         ("no-camera", Refused, message!("vault-note-no-camera")),
         ("no-passkeys", Refused, message!("vault-note-no-passkeys")),
         ("not-allowed", Refused, message!("vault-note-not-allowed", contact = contact())),
@@ -95,6 +98,7 @@ pub fn OpenMessages() -> impl IntoView {
         plural!("imported", "vault-note-imported"),
         plural!("converted", "vault-note-converted"),
         plural!("deleted", "vault-note-deleted"),
+        plural!("uploaded", "vault-note-uploaded"),
     ];
     let counted = counted.into_iter().flatten().map(|(when, text)| line(when, Done, text));
     let notes = note_templates(vault_notes().into_iter().chain(entry_notes()).chain(import_notes()).chain(counted));
@@ -104,7 +108,14 @@ pub fn OpenMessages() -> impl IntoView {
         {notes}
         {texts.map(|(name, text)| view! { <template data-text=name>{text}</template> }).collect_view()}
         <Action name="undo" label=t!("vault-undo") />
-        <Action name="reload" label=t!("vault-reload") />
+        <Action name="remove-others" label=t!("vault-other-copies", "remove") />
+        <template data-act="remnant">
+            <p>{t!("vault-remnant")}</p>
+            <p class="actions">
+                <button type="button" class=Kind::Outlined.class()>{t!("vault-remnant", "open")}</button>
+                <button type="button" class=Kind::Outlined.class()>{t!("vault-remnant", "remove")}</button>
+            </p>
+        </template>
         <Action name="retry" label=t!("vault-retry") />
     }
 }
@@ -117,13 +128,14 @@ fn vault_notes() -> Vec<NamedMessage> {
         line("choose-again", Info, t!("vault-note-choose-again")),
         line("other-secret", Refused, t!("vault-note-other-secret")),
         line("other-passkey", Refused, t!("vault-note-other-passkey")),
-        line("reloaded", Info, t!("vault-note-reloaded")),
         line("passkey-removed", Done, t!("vault-note-passkey-removed")),
         line("offline-off", Done, t!("vault-note-offline-off")),
         line("vault-deleted", Done, t!("vault-note-vault-deleted")),
         ("clock-ahead", Wait, clock(t!("vault-note-clock-ahead", span = "{span}"))),
         ("clock-behind", Wait, clock(t!("vault-note-clock-behind", span = "{span}"))),
-        ("copy", Info, message!("vault-note-copy")),
+        ("other-copies", Info, message!("vault-other-copies")),
+        ("remnant", Refused, message!("vault-note-remnant")),
+        ("missing-first", Wait, message!("vault-note-missing-first")),
         ("offline-on", Done, message!("vault-note-offline-on")),
         ("no-offline", Refused, message!("vault-note-no-offline")),
         ("not-new-secret", Refused, message!("vault-note-not-new-secret")),
@@ -144,6 +156,9 @@ fn entry_notes() -> Vec<NamedMessage> {
         line("restored", Done, t!("vault-note-restored", name = "{name}")),
         ("added-share", Done, message!("vault-note-added-share")),
         ("conflict", Wait, message!("vault-note-conflict")),
+        ("edit-conflict", Wait, Message::new(t!("vault-note-conflict"), t!("vault-note-conflict", "editing"))),
+        ("edit-deleted", Wait, message!("vault-note-edit-deleted")),
+        ("differs", Info, message!("vault-note-differs")),
         ("secret", Refused, message!("vault-note-no-key")),
         ("share", Refused, message!("vault-note-bad-share")),
         ("missing", Refused, message!("vault-note-missing")),
@@ -154,7 +169,6 @@ fn entry_notes() -> Vec<NamedMessage> {
         ("long-note", Refused, message!("vault-note-long-note")),
         ("migration", Refused, message!("vault-note-migration")),
         ("old", Refused, message!("vault-note-not-for-open2fa")),
-        ("old-format", Refused, message!("vault-note-old-format")),
     ]
 }
 
@@ -236,6 +250,23 @@ fn texts() -> Vec<(&'static str, String)> {
         ("exported-from", t!("vault-exported-from", app = "{app}")),
         ("refused", t!("vault-refused", name = "{name}")),
         ("refused-at", t!("vault-refused-at", position = "{position}")),
+        ("unreachable", t!("vault-note-offline")),
+        ("replaced", t!("vault-note-replaced")),
+        ("deleted", t!("vault-note-was-deleted")),
+        ("other-copies", t!("vault-other-copies")),
+        ("copy-from", t!("vault-copy-from", time = "{time}")),
+        ("copy-undated", t!("vault-copy-from", "undated")),
+        ("differs", t!("vault-differs", aspect = "{aspect}", known = "{known}", given = "{given}")),
+        ("choice-for", t!("vault-choice-for", name = "{name}")),
+        ("aspect-name", t!("vault-differs", "name")),
+        ("aspect-type", t!("vault-kind")),
+        ("aspect-algorithm", t!("vault-algorithm")),
+        ("aspect-digits", t!("vault-digits")),
+        ("aspect-period", t!("vault-period")),
+        ("aspect-counter", t!("vault-counter")),
+        ("aspect-tags", t!("vault-tags")),
+        ("aspect-note", t!("vault-differs", "note")),
+        ("aspect-pinned", t!("vault-differs", "pinned")),
         ("more-names", t!("vault-more-names", names = "{names}", count = "{n}")),
     ]
 }
@@ -250,6 +281,8 @@ fn counted_texts() -> impl Iterator<Item = (&'static str, String)> {
         plural!("restoring", "vault-restoring"),
         plural!("updating", "vault-updating"),
         plural!("known", "vault-known"),
+        plural!("repeated", "vault-repeated"),
+        plural!("missing", "vault-missing"),
         plural!("import-count", "vault-import-count"),
     ];
     texts.into_iter().flatten()

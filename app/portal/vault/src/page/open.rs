@@ -3,7 +3,7 @@
 
 use postern_web::ui::prelude::*;
 
-use super::controls::{MessageArea, VaultButton};
+use super::controls::{CopyNotice, MessageArea, VaultButton};
 use super::settings::Settings;
 
 /// The text of the badge that marks an entry as being in the legacy format of the open2fa program.
@@ -13,12 +13,31 @@ const LEGACY_BADGE: &str = "open2fa";
 pub fn OpenVault() -> impl IntoView {
     view! {
         <section data-stage="open" class="vault-open" hidden=true>
+            <Notices />
             <Navigation />
             <div class="vault-view" data-view="entries"><Toolbar /><Entries /></div>
             <div class="vault-view" data-view="trash" hidden=true><Trash /></div>
             <div class="vault-view" data-view="settings" hidden=true><Settings /></div>
             <MessageArea />
         </section>
+    }
+}
+
+/// The notices that stay above every view, for as long as the page shows something else than the server's vault.
+#[component]
+fn Notices() -> impl IntoView {
+    view! {
+        <div class="vault-notices">
+            <CopyNotice />
+            <div class="dialog-warning" role="status" data-missing="" hidden=true>
+                <p><strong data-count=""></strong>" "<span translate="no" data-names=""></span></p>
+                <p>{t!("vault-missing", "text")}</p>
+                <p class="actions">
+                    <VaultButton press="upload-missing" label=t!("vault-missing", "upload") kind=Kind::Outlined />
+                    <VaultButton press="discard-missing" label=t!("vault-discard", "confirm") kind=Kind::Outlined />
+                </p>
+            </div>
+        </div>
     }
 }
 

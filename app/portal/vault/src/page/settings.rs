@@ -95,9 +95,13 @@ pub fn SettingsDialogs() -> impl IntoView {
         </ConfirmDialog>
         <ConfirmDialog name="delete-vault" title=t!("vault-delete-question") label=t!("vault-delete", "button")>
             <p class="dialog-warning">{t!("vault-delete-question", "text")}</p>
+            <p class="quiet">{t!("vault-delete-question", "copies")}</p>
         </ConfirmDialog>
         <ConfirmDialog name="remove-copy" title=t!("vault-remove-copy") label=t!("vault-remove-copy", "confirm")>
             <p class="quiet">{t!("vault-remove-copy", "text")}</p>
+        </ConfirmDialog>
+        <ConfirmDialog name="discard" title=t!("vault-discard") label=t!("vault-discard", "confirm")>
+            <p class="dialog-warning">{t!("vault-discard", "text")}</p>
         </ConfirmDialog>
         <ReplacementDialogs />
     }
@@ -132,6 +136,7 @@ fn ReplacementDialogs() -> impl IntoView {
             </div>
             <div class="stack" data-state="moved">
                 <p data-if-left="no">{t!("vault-move", "moved")}</p>
+                <p class="dialog-warning" data-if-left="overtaken">{t!("vault-move", "overtaken")}</p>
                 <div class="dialog-warning" data-if-left="yes">
                     <p>{t!("vault-move", "left")}</p>
                     <ul class="points" translate="no" data-left-names=""></ul>

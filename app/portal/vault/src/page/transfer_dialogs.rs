@@ -2,7 +2,9 @@
 
 use postern_web::ui::prelude::*;
 
-use super::controls::{Dialog, DialogActions, Field, FileField, MessageArea, ScriptForm, VaultButton};
+use super::controls::{
+    CopyNotice, Dialog, DialogActions, Field, FileField, MessageArea, Questions, ScriptForm, VaultButton,
+};
 
 /// The dialog that imports a file or `otpauth:` URIs, with a password prompt and a preview.
 #[component]
@@ -60,14 +62,17 @@ fn Preview() -> impl IntoView {
         ("restoring", IconName::Undo),
         ("updating", IconName::Tag),
         ("known", IconName::Copy),
+        ("repeated", IconName::Copy),
     ];
     let lines = lines.map(|(line, name)| view! { <li data-line-of=line><Icon name /><span></span></li> });
     view! {
         <div class="stack" id="import-preview" hidden=true>
             <ul class="dialog-points">{lines.collect_view()}</ul>
+            <p class="dialog-warning" data-no-room=""></p>
             <ul class="dialog-warning vault-refused" data-refused=""></ul>
             <p class="dialog-warning" data-links-only="">{t!("vault-links-only")}</p>
             <Omissions />
+            <Questions />
         </div>
     }
 }
@@ -88,7 +93,6 @@ fn Omissions() -> impl IntoView {
         ("long-note", t!("vault-omitted", "long-note")),
         ("long-tags", t!("vault-omitted", "long-tags")),
         ("damaged-note", t!("vault-omitted", "damaged-note")),
-        ("old-format", t!("vault-omitted", "old-format")),
     ];
     let others = [
         ("no-key", t!("vault-omitted", "no-key")),
@@ -129,8 +133,10 @@ pub fn ExportDialog() -> impl IntoView {
 
     view! {
         <Dialog name="export" title=t!("vault-export")>
+            <CopyNotice />
             <ScriptForm action="export">
                 <div class="vault-formats" role="radiogroup" aria-label=t!("vault-export", "format")>{formats.collect_view()}</div>
+                <p class="hint">{t!("vault-export", "without-trash")}</p>
                 <div data-if-exporting-shares="">
                     <p class="hint" data-format="encrypted">{t!("vault-export", "with-shares")}</p>
                     <p class="dialog-warning" data-format="codes text shown">{t!("vault-export", "without-shares")}</p>
@@ -173,6 +179,7 @@ pub fn QrCodes() -> impl IntoView {
                     <p><VaultButton press="back" label=t!("vault-back") kind=Kind::Quiet /></p>
                 </div>
             </div>
+            <CopyNotice />
             <MessageArea />
             <template data-code-of="">
                 <Card>
