@@ -1,0 +1,76 @@
+// Two devices use one vault in a random order, with the real modules. `vault-model.js` checks each step.
+//
+// PROPTEST_CASES sets the number of histories and PROPTEST_RNG_SEED the seed, as for the Rust tests.
+import { test } from "node:test";
+
+import fc from "../../end2end/node_modules/fast-check/lib/fast-check.js";
+import { World } from "./vault-model.js";
+
+// There are few keys, names and notes, so that entries often resemble each other.
+const names = fc.constantFrom(
+  { issuer: "Microsoft 365", account: "ada" },
+  { issuer: "Azure Portal", account: "ada" },
+  { issuer: "", account: "host:root" },
+);
+const note = fc.constantFrom("", "", "1111-2222", "3333-4444");
+const settings = fc.constantFrom(
+  {},
+  {},
+  { algorithm: "SHA256", period: 60 },
+  { type: "hotp", counter: 3 },
+  { type: "hotp", counter: 50 },
+);
+const secret = fc.constantFrom("JBSWY3DPEHPK3PXP", "GEZDGNBVGY3TQOJQ", "MFRGGZDFMZTWQ2LK");
+const item = fc.tuple(names, settings, fc.record({ secret, note })).map((parts) => Object.assign({}, ...parts));
+
+const command = (weight, name, more = {}) => ({
+  weight,
+  arbitrary: fc.record({ name: fc.constant(name), pick: fc.nat(5), ...more }),
+});
+
+const changes = [
+  command(5, "import", { items: fc.array(item, { minLength: 1, maxLength: 3 }) }),
+  command(3, "edit", { edit: fc.oneof(names, fc.record({ note })) }),
+  command(1, "pin"),
+  command(2, "press"),
+  command(3, "trash"),
+  command(1, "restore"),
+];
+
+const action = fc.oneof(
+  ...changes,
+  command(2, "emptyTrash"),
+  command(3, "export"),
+  command(2, "wait"),
+  command(2, "upload"),
+  command(1, "discard"),
+  command(4, "unlock", { withLatestSecret: fc.constantFrom(true, true, false) }),
+  command(2, "connect", { isOnline: fc.constantFrom(true, true, false) }),
+  command(1, "replaceSecret"),
+  command(1, "rarely", { event: fc.constantFrom("deleteVault", "loseVault") }),
+);
+
+const step = fc.record({
+  device: fc.nat(1),
+  action,
+  // What becomes of the action's writes: see `FakeVaultServer.next`.
+  failures: fc.constantFrom([], [], [], [], ["lost"], ["lost", "away"], ["away"], [undefined, "lost", "away"], [507]),
+  // What the other device does just before one of those writes arrives.
+  meanwhile: fc.option(fc.record({ action: fc.oneof(...changes), beforeWrite: fc.nat(2) }), { freq: 2 }),
+});
+
+const history = fc.record({
+  phoneKeepsCopies: fc.boolean(),
+  steps: fc.array(step, { maxLength: 30, size: "max" }),
+});
+
+async function play({ phoneKeepsCopies, steps }) {
+  const world = await World.create(phoneKeepsCopies);
+  for (const step of steps) await world.step(step);
+}
+
+test("no history of two devices loses or doubles an entry, or tells anybody something untrue", () =>
+  fc.assert(fc.asyncProperty(history, play), {
+    numRuns: Number(process.env.PROPTEST_CASES ?? 100),
+    seed: Number(process.env.PROPTEST_RNG_SEED ?? 1),
+  }));
