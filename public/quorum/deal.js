@@ -13,9 +13,6 @@ import { showError, warnIfInsecure } from "./errors.js";
 
 /** @typedef {import("../vault/page/messages.js").Slots} Slots */
 
-/** The maximum length of a name or purpose, in characters. */
-const MAX_NAME = 60;
-
 const area = query(HTMLElement, '[data-stage="deal"]');
 const form = query(HTMLFormElement, "form", area);
 const notice = query(HTMLElement, "[data-by-browser]", form);
@@ -69,17 +66,19 @@ async function splitOnce() {
 }
 
 async function split() {
-  const [{ readSecret }, { deal }] = await Promise.all([import("./secret.js"), import("./share.js")]);
+  const [{ readSecret }, { deal }, { readLabel }] = await Promise.all([
+    import("./secret.js"),
+    import("./share.js"),
+    import("./label.js"),
+  ]);
   const [size, threshold] = [field("size"), field("threshold")].map((text) => (/^\d+$/u.test(text) ? Number(text) : 0));
-  const names = field("names")
-    .split("\n")
-    .map((name) => name.trim());
   const secret = readSecret(field("key"));
   if (!size || !threshold || threshold < 2 || threshold > size || size > 255) throw new InputError("numbers");
   if (size > Number(area.dataset.most)) throw new InputError("too-many");
-  if (names.length > size || names.some((name) => [...name].length > MAX_NAME)) throw new InputError("names");
-  const purpose = field("purpose");
-  if ([...purpose].length > MAX_NAME) throw new InputError("purpose");
+  const lines = query(HTMLTextAreaElement, "[name=names]", form).value.trimEnd().split("\n");
+  const names = lines.map((line) => readLabel(line, "names"));
+  if (names.length > size) throw new InputError("names");
+  const purpose = readLabel(field("purpose"), "purpose");
   const { prefix, shares } = await deal(secret, { threshold, size, purpose });
   await show({ prefix, threshold, size, purpose: purpose || prefix }, names, shares);
 }
@@ -144,6 +143,9 @@ function fill(root, slots) {
 }
 
 form.addEventListener("input", updateNotice);
+query(HTMLElement, "[name=key]", form).addEventListener("input", () => {
+  query(HTMLElement, "[data-checked]", form).replaceChildren();
+});
 form.addEventListener("submit", (event) => {
   const isCheck = event.submitter?.getAttribute("name") === "check";
   if (!isCheck && isForPortal()) return;

@@ -16,6 +16,7 @@ function offer(modal) {
   function fill(text) {
     modal.close();
     field.value = text;
+    field.dispatchEvent(new Event("input", { bubbles: true }));
     field.focus();
   }
 
