@@ -3,7 +3,10 @@
 //! A migration changes records in a [scratch database](super::Scratch), so the same code upgrades a store and restores
 //! a backup.
 
+use std::collections::HashSet;
+
 use postern_core::engine::{InternalError, RecordKey, records};
+use postern_core::model::QuorumId;
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
 use postern_core::seal::Sealer;
 use serde::Serialize;
@@ -16,13 +19,25 @@ use super::tables::organisation_marker;
 /// layout adds its step to that migration.
 pub const MIGRATIONS: &[Migration] = &[
     Migration { from: 11, release: "0.6.0", steps: &[MARK_AS_ORGANISATION] },
-    Migration { from: 12, release: "0.7.0", steps: &[] },
+    Migration { from: 12, release: "0.7.0", steps: &[KEEP_DRILLS_AND_NEW_SHARES] },
 ];
 
 /// Marks the store as used by the full build (the one with the feature `organisation`). Every earlier release included
 /// single sign-on and the directory, so any store from those releases may depend on them.
 const MARK_AS_ORGANISATION: Step =
     Step { uses: |key| *key == *organisation_marker(), apply: |records| records.put(&organisation_marker(), &()) };
+
+/// Removes the expiry from the quorum's drills, and from the sessions that have replaced a set of shares and so hold
+/// the new ones.
+const KEEP_DRILLS_AND_NEW_SHARES: Step = Step {
+    uses: |key| matches!(key.name(), "quorum" | "quorum-drill" | "quorum-retired"),
+    apply: |records| {
+        let replacements = records.read::<QuorumId>(|key| key.name() == "quorum-retired")?;
+        let slots: HashSet<_> = replacements.iter().map(|(_, session)| session.to_string()).collect();
+        records
+            .remove_expiry(|key| key.name() == "quorum-drill" || (key.name() == "quorum" && slots.contains(key.slot())))
+    },
+};
 
 /// The store version that results from [`MARK_AS_ORGANISATION`].
 pub(super) const FIRST_VERSION_WITH_ORGANISATION_MARKER: u32 = 12;
@@ -122,6 +137,15 @@ impl Dataset<'_> {
         };
 
         self.values.insert(key, &Content::Record(LoadedRecord { value, revision: Revision(0) }, expires_at))?;
+        Ok(())
+    }
+
+    /// Makes the records that `filter` selects stay until they are deleted.
+    fn remove_expiry(&self, filter: impl Fn(&Key) -> bool) -> Result<(), InternalError> {
+        for value in self.values.select(filter) {
+            let StoredValue { key, content: Content::Record(record, Some(_)) } = value? else { continue };
+            self.values.insert(&key, &Content::Record(LoadedRecord { revision: Revision(0), ..record }, None))?;
+        }
         Ok(())
     }
 

@@ -158,12 +158,12 @@ impl<'a> Upgrade<'a> {
 
     async fn put_if_changed(&self, value: StoredValue, originals: &Values) -> Result<(), StoreError> {
         let StoredValue { key, content: Content::Record(record, expires_at) } = value else { return Ok(()) };
-        let expect = match originals.get(&key, ValueKind::Record)? {
+        let (expect, old_expiry) = match originals.get(&key, ValueKind::Record)? {
             Some(Content::Record(original, _)) if original.revision == record.revision => return Ok(()),
-            Some(Content::Record(original, _)) => Expect::Revision(original.revision),
-            _ => Expect::Absent,
+            Some(Content::Record(original, expiry)) => (Expect::Revision(original.revision), expiry),
+            _ => (Expect::Absent, expires_at),
         };
-        self.commit(Write::new(key, expect, record.value, expires_at).into(), expires_at).await
+        self.commit(Write::new(key, expect, record.value, expires_at).into(), old_expiry).await
     }
 
     async fn commit(&self, change: RecordChange, expires_at: Option<Timestamp>) -> Result<(), StoreError> {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use futures::TryStreamExt as _;
 use postern_backup::{Dataset, MIGRATIONS, Migration, OpenError, STORE_VERSION, Step, Upgrade, version_key};
 use postern_core::engine::{InternalError, KIB, RecordKey, records};
-use postern_core::model::{Secret, Timestamp, User};
+use postern_core::model::{QuorumId, Secret, Timestamp, User};
 use postern_core::port::{Key, PORTAL_SLOT, Store as _, StoredValue};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
@@ -141,6 +141,29 @@ async fn upgrade_under_a_clock_that_is_ahead_skips_no_record_and_keeps_its_expir
 
     assert_eq!(rules(&app.store), expected);
     assert_eq!(app.store.load(&rule("expiring"), EXPIRES_AT).await.expect("a store"), None);
+}
+
+#[tokio::test]
+async fn upgrade_from_0_7_0_makes_drills_and_new_shares_stay_even_if_they_have_just_expired() {
+    let app = TestApp::open().await;
+    let [replacement, request] = [[1; 16], [2; 16]].map(QuorumId::from);
+    let key = |slot: QuorumId, name| RecordKey::new(slot, name, KIB);
+    let expiring = [key(request, "quorum-drill"), key(replacement, "quorum"), key(request, "quorum")];
+    let records = &app.portal.backend.records;
+    for key in &expiring {
+        records.put(key, &request, Some(EXPIRES_AT), app.now()).await.expect("a store");
+    }
+    records.put(&key(request, "quorum-retired"), &replacement, None, app.now()).await.expect("a store");
+    app.store.put(version_key(), "12".into(), None, app.now()).await.expect("a store");
+
+    let entropy = Arc::new(SeededEntropy::new(9));
+    let found = Upgrade::find(&*app.store, MIGRATIONS, &masters(&[1]), None, entropy, EXPIRES_AT).await;
+    let mut upgrade = found.expect("a store").expect("an outdated store");
+    upgrade.begin().await.expect("a store");
+    upgrade.finish(&scratch()).await.expect("an upgrade");
+
+    let kept = records.load_each(&expiring, EXPIRES_AT).await.expect("a store");
+    assert_eq!(kept, [Some(request), Some(request), None]);
 }
 
 #[tokio::test]
