@@ -4,7 +4,7 @@
  * every change.
  *
  * The requester's page (`data-reloads`) is reloaded on each change, because the code may now be available. On a
- * custodian's page, only the list of people is replaced, because the custodian may be typing.
+ * custodian's page, only the parts with `data-live` are replaced, because the custodian may be typing.
  */
 
 /**
@@ -40,7 +40,7 @@ function watch(live) {
     shown = data;
     const next = actionFor(JSON.parse(data), unchanged, fullPage, typing());
     if (next === "reload") location.replace(page);
-    if (next === "people") await updatePeople(live, page);
+    if (next === "people") await updatePeople(page);
   });
   stream.addEventListener("over", () => {
     stream.close();
@@ -48,12 +48,12 @@ function watch(live) {
   });
 }
 
-/** @param {Element} live @param {string} page its path */
-async function updatePeople(live, page) {
+/** @param {string} page its path */
+async function updatePeople(page) {
   const response = await fetch(page);
   if (!response.ok) return;
   const latest = new DOMParser().parseFromString(await response.text(), "text/html");
-  for (const part of live.querySelectorAll("[data-live]")) {
+  for (const part of document.querySelectorAll("[data-live]")) {
     const update = latest.querySelector(`[data-live="${part.getAttribute("data-live")}"]`);
     if (update) part.replaceChildren(...update.childNodes);
   }

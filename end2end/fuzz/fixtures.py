@@ -18,6 +18,7 @@ import pyotp
 import requests
 from aiosmtpd.controller import Controller
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from authenticator import Authenticator, base64url
 
@@ -288,6 +289,10 @@ def vault(**body):
 
 
 @functools.cache
+def ssh_key() -> str:
+    return Ed25519PrivateKey.generate().public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()
+
+
 def shares(threshold: int, count: int, **options) -> list[str]:
     body = {"secret_key": "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP", "shares": count, "threshold": threshold}
     return call("POST", "/quorum/shares", body | options)["shares"]
@@ -304,6 +309,7 @@ def quorum_session(complete):
 
 
 @fixture("GET /quorum/drills/{id}", "POST /quorum/drills/{id}/restart", "POST /quorum/drills/{id}/answers")
+@fixture("DELETE /quorum/drills/{id}")
 def quorum_drill():
     keys = [Ed25519PrivateKey.generate() for _ in range(2)]
     custodians = [base64url(key.public_key().public_bytes_raw()) for key in keys]

@@ -137,7 +137,7 @@ def reconcile_quorum_body(path: str, body: dict):
     if path == "/api/v1/quorum/shares":
         body["threshold"] = min(body["threshold"], body["shares"])
         if body.get("recipients"):
-            body["recipients"] = [body["recipients"][0]] * int(body["shares"])
+            body["recipients"] = [body["recipients"][0], *(fixtures.ssh_key() for _ in range(int(body["shares"]) - 1))]
     elif path == "/api/v1/quorum/drills":
         body["threshold"] = min(int(body["threshold"]), len(body["custodians"]))
     elif path == "/api/v1/quorum/sessions":

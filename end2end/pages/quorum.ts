@@ -111,6 +111,12 @@ export class QuorumSessionPage extends BasePage {
     await this.press(/^Approve$/);
   }
 
+  /** Sends a share that is encrypted with the request's key. Its section must be expanded. */
+  async approveEncrypted(file: string) {
+    await this.page.getByLabel(t("Result of the command")).fill(file);
+    await this.press(/^Approve$/);
+  }
+
   async shownCode(): Promise<string> {
     return (await this.code.innerText()).replace(/\s/gu, "");
   }

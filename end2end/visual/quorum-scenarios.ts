@@ -94,6 +94,8 @@ export const quorumScenarios: Record<string, Scenario> = {
     await checkpoint("quorum-redeal-ready");
     await quorum.press("Replace the shares");
     await checkpoint("quorum-redeal-shares");
+    await page.goto(link);
+    await checkpoint("quorum-drill-outdated");
   },
 
   async "quorum with a vault"(visitor, checkpoint) {
@@ -161,10 +163,10 @@ export const quorumScenarios: Record<string, Scenario> = {
     await checkpoint("quorum-agree-twice");
     await sessionPage.approve(shares[1] ?? "");
     await checkpoint("quorum-agree-joined");
-    await sessionPage.open();
+    await sessionPage.followLink("Enter another share in this browser");
     await sessionPage.expand("Send your share encrypted");
     const tek = (await sessionPage.tek.innerText()).trim();
-    await sessionPage.approve(execFileSync("age", ["-a", "-r", tek], { input: "junk", encoding: "utf8" }));
+    await sessionPage.approveEncrypted(execFileSync("age", ["-a", "-r", tek], { input: "junk", encoding: "utf8" }));
     await checkpoint("quorum-agree-waits");
     if (cookie) await page.context().addCookies([cookie]);
     await sessionPage.open();

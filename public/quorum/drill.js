@@ -1,32 +1,47 @@
 // @ts-check
 /**
  * Answers a drill (a check that a custodian still holds their share). The script signs the drill's challenge and sends
- * only the signature. The share is not part of any form, so it is never sent.
+ * only the signature. The share is in a form that cannot be sent.
  */
 import { InputError } from "../vault/error.js";
 import { query } from "../vault/page/dom.js";
 import { clearMessages } from "../vault/page/messages.js";
 import { showError, warnIfInsecure } from "./errors.js";
 
-const area = query(HTMLElement, '[data-stage="drill"]');
-const form = query(HTMLFormElement, "form", area);
+const area = query(HTMLElement, "[data-drill]");
+const shareForm = query(HTMLFormElement, 'form[method="dialog"]', area);
+const answerForm = query(HTMLFormElement, 'form[method="post"]', area);
 
-async function answer() {
-  const [{ read }, { publicKeyOf, sign }] = await Promise.all([import("./share.js"), import("./drill-key.js")]);
-  const { id = "", challenge = "", keys = "" } = area.dataset;
-  const share = await read(query(HTMLTextAreaElement, "textarea", area).value);
-  if (!share) throw new InputError("share");
-  const publicKey = await publicKeyOf(share);
-  if (!keys.split(" ").includes(publicKey)) throw new InputError("other-group");
-  query(HTMLInputElement, '[name="public_key"]', form).value = publicKey;
-  query(HTMLInputElement, '[name="signature"]', form).value = await sign(share, id, challenge);
-  form.submit();
+/** Returns the name of the message that says why `text` is not a share. @param {string} text */
+function errorFor(text) {
+  if (text.includes("BEGIN AGE ENCRYPTED FILE")) return "encrypted";
+  return text.includes("$") ? "share" : "empty";
 }
 
-form.addEventListener("submit", (event) => {
+/** @param {string} text */
+async function answer(text) {
+  const [{ read, setIdOf }, { publicKeyOf, sign }] = await Promise.all([
+    import("./share.js"),
+    import("./drill-key.js"),
+  ]);
+  const { drill = "", challenge = "" } = area.dataset;
+  const share = await read(text);
+  if (!share) throw new InputError(errorFor(text));
+  const fields = {
+    public_key: await publicKeyOf(share),
+    signature: await sign(share, drill, challenge),
+    share_set: setIdOf(share),
+  };
+  for (const [name, value] of Object.entries(fields))
+    query(HTMLInputElement, `[name="${name}"]`, answerForm).value = value;
+  answerForm.submit();
+}
+
+shareForm.addEventListener("submit", (event) => {
   event.preventDefault();
   clearMessages();
-  answer().catch(showError);
+  // A share from a vault is only in the form's data, and not in its field.
+  answer(String(new FormData(shareForm).get("share"))).catch(showError);
 });
 area.hidden = false;
 // Collapse the instructions for answering on the command line. They are only needed in browsers without scripts, and

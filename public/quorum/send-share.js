@@ -31,7 +31,8 @@ function offer(area) {
     const vault = await unlockForShare(promptsForPasskey);
     if (!vault) return;
 
-    const shares = await sharesOf(vault, area.dataset.groupHash);
+    const { groupHash, prefix = "" } = area.dataset;
+    const shares = (await sharesOf(vault, groupHash)).filter(({ secret }) => secret.startsWith(prefix));
     if (shares.length === 0) {
       showStage("field");
       field.focus();

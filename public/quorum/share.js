@@ -125,6 +125,12 @@ function shareOf(prefix, data, body) {
 export const fingerprintOf = (line) => line.split("$")[2]?.slice(28, 52) ?? "";
 
 /**
+ * Returns the ID under which the portal knows a share's set (`Group::set_id`).
+ * @param {Share} share
+ */
+export const setIdOf = ({ header }) => base64url.encode(header.slice(INDEX_AT, INDEX_AT + 16));
+
+/**
  * Returns the hash of a share's group. A quorum request uses this hash to say which group's shares it needs. The result
  * matches `Group::hash` in `app/portal/quorum/src/share.rs`.
  * @param {Share} share

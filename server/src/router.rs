@@ -99,7 +99,9 @@ fn mfa_api(config: &Config, services: &Services) -> MfaApi {
 }
 
 fn quorum(config: &Config, services: &Services) -> Quorum {
-    Quorum::new(services.backend.clone(), services.audit.clone()).with_max_shares(config.quorum_max_shares)
+    Quorum::new(services.backend.clone(), services.audit.clone())
+        .with_max_shares(config.quorum_max_shares)
+        .with_max_bytes(config.quorum_max_bytes)
 }
 
 fn walkthrough_is_home(config: &Config) -> bool {

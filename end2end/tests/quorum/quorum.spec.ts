@@ -60,7 +60,7 @@ for (const javaScriptEnabled of [true, false]) {
         const dealer = at(visitor, visitor.page.url());
         await dealer.expectHeading("Waiting for 2 more approvals");
         await visitor.page.goto("/quorum");
-        await visitor.page.getByRole("link", { name: "Your open request for Registrar" }).click();
+        await visitor.page.getByRole("link", { name: "Your request for a code for Registrar" }).click();
         const link = await dealer.link.innerText();
         expect(link).toBe(visitor.page.url());
         await expect(dealer.code).toHaveCount(0);
@@ -95,7 +95,7 @@ for (const javaScriptEnabled of [true, false]) {
         await second.expand("Send your share encrypted");
         const encrypter = new Encrypter();
         encrypter.addRecipient((await second.tek.innerText()).trim());
-        await second.approve(armor.encode(await encrypter.encrypt(shares[2] ?? "")));
+        await second.approveEncrypted(armor.encode(await encrypter.encrypt(shares[2] ?? "")));
         if (!javaScriptEnabled) {
           // With scripts, the page with this message is soon replaced, because this was the last share needed.
           await second.expectMessage("Your encrypted share was received.");
@@ -111,7 +111,7 @@ for (const javaScriptEnabled of [true, false]) {
         await dealer.press("End this request");
         await dealer.expectHeading("You ended this request");
         await visitor.page.goto("/quorum");
-        await expect(visitor.page.getByText("Your open request")).toHaveCount(0);
+        await expect(visitor.page.getByText("Your request for a code")).toHaveCount(0);
         await dealer.open();
         await dealer.expectClosed("This request has ended");
         for (const one of [first, stranger]) {
@@ -245,7 +245,11 @@ test("proving possession of a share sends only a signature", async ({ visitor })
     await drill.getByRole("button", { name: "Answer with this share" }).click();
   };
 
-  await response("not a share");
+  await response("");
+  await expect(drill.getByText("That’s not a share.")).toBeVisible();
+  await response("-----BEGIN AGE ENCRYPTED FILE-----");
+  await expect(drill.getByText("This share is still encrypted.")).toBeVisible();
+  await response(shares[1]?.slice(0, -1) ?? "");
   await expect(drill.getByText("This share contains a mistake.")).toBeVisible();
 
   await response(`Share 2:\n${shares[1]}`);

@@ -88,7 +88,7 @@ test("vault gives no share to a request of another split with the same name", SL
   await vault.clickButton("Use it from there");
   await vault.unlockAgain();
 
-  await approval.expectMessage("Your vault has no share for this request.");
+  await approval.expectMessage("Your vault has no share that fits.");
   await expect(approval.share).toBeFocused();
   expect(monitor.posts()).toBe(posts);
   expect(await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]))).not.toContain(

@@ -154,6 +154,8 @@ settings! {
         /// Maximum number of shares into which a quorum's secret may be split: 2 to 255. With many shares, detecting a
         /// forged share is slow.
         pub quorum_max_shares: u8 = setting("quorum.max_shares", "32", integer(2..=255)),
+        /// Storage quota for the drills and replacement shares of all quorums together, in bytes: up to 1 TiB.
+        pub quorum_max_bytes: u64 = setting("quorum.max_bytes", "67108864", integer(0..=1 << 40)),
         /// IP address and port on which Postern serves `/metrics` for Prometheus, without authentication. If unset,
         /// metrics are disabled.
         pub metrics_address: Option<SocketAddr> =

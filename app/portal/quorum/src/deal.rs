@@ -34,7 +34,8 @@ pub struct Deal {
 pub struct ShareSet {
     /// The ID of this set of shares: 8 base32 characters, with which every share starts.
     pub prefix: String,
-    /// The shares as text, ordered by index. Encrypted shares are in the format of `age --armor`.
+    /// The shares as text, ordered by index. Encrypted shares are in the format of `age --armor`. A stored
+    /// share is empty once its owner has removed it.
     pub shares: Vec<Secret<String>>,
     /// One Ed25519 public key per share, used later to check that each custodian still has their share.
     pub public_keys: Vec<String>,
@@ -62,7 +63,7 @@ pub(super) fn create_shares(
     recipients: &[String],
     entropy: &dyn Entropy,
 ) -> Result<ShareSet, QuorumRefusal> {
-    let recipients = parse_recipients(recipients, size)?;
+    let recipients = parse_recipients(recipients, size.into())?;
     let shares = shamir::split(secret, (threshold, size), purpose, entropy.id(), &entropy.id());
     let prefix = shares.first().map(|share| share.group.prefix()).unwrap_or_default();
     let public_keys = shares.iter().map(|share| DrillKey::from_share(share).public_key()).collect();
@@ -83,7 +84,12 @@ pub(super) fn validate_threshold(threshold: u64, size: impl TryInto<u8>) -> Resu
 
 /// Cleans up the text that says what a secret is for. Returns an empty string if the text is invalid.
 pub(super) fn display_purpose(purpose: &str) -> String {
-    parse_label(purpose, MAX_NAME_CHARS).unwrap_or_default()
+    parse_label(&without_tabs(purpose), MAX_NAME_CHARS).unwrap_or_default()
+}
+
+/// Replaces tabs with spaces. Text that is copied from a spreadsheet has a tab between its columns.
+pub(super) fn without_tabs(text: &str) -> String {
+    text.replace('\t', " ")
 }
 
 /// Normalises a name or reason, which may be empty. Returns `None` if it is too long or has control characters.

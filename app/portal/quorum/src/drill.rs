@@ -19,6 +19,9 @@ const CONTEXT: &str = "postern quorum drill v1";
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Drill {
     pub prefix: String,
+    /// What the secret is for, according to whoever set up the drill. May be empty.
+    #[serde(default)]
+    pub purpose: String,
     pub threshold: u8,
     pub custodians: Vec<DrillCustodian>,
     /// Random nonce that the custodians sign, new for each drill.

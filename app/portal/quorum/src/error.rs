@@ -28,7 +28,7 @@ pub enum QuorumRefusal {
     #[error("recipient {0} is an age key of a type that is not supported; create a supported key with age-keygen")]
     UnsupportedAgeKey(usize),
     /// Two custodians have the same public key. Holds the position of the duplicate in the list, from 1.
-    #[error("recipient {0} is the same as an earlier one; each new custodian needs a key of their own")]
+    #[error("recipient {0} is the same as an earlier one; each custodian needs a key of their own")]
     DuplicateRecipient(usize),
     /// A custodian's public key looks like a PGP key or fingerprint. Only `age` and SSH keys are supported.
     #[error("PGP keys are not supported; ask the custodian for an SSH key, or for an age key, which age-keygen makes")]
@@ -56,7 +56,8 @@ pub enum QuorumRefusal {
     /// The API's `note` field is empty, is longer than 200 characters or contains control characters.
     #[error("note must have 1 to 200 characters and no control characters")]
     InvalidNote,
-    /// The share is no longer valid, because the secret has been split again into new shares.
+    /// The share, or the request or drill that belongs to it, is no longer valid, because the secret has been split
+    /// again into new shares.
     #[error("the shares of this group were replaced by new ones")]
     Retired,
     /// The client tried to use a session as a request for TOTP codes, but it is a request to replace the shares.
@@ -109,12 +110,14 @@ pub enum QuorumRefusal {
     /// A custodian listed for a drill has an invalid public key or name. Holds the position in the list, from 1.
     #[error("custodian {0} must be a public key, a space and a name of up to 60 characters")]
     InvalidCustodian(usize),
-    /// No drill (a check that custodians still have their shares) has this ID. A drill expires if nobody uses it for
-    /// 400 days.
+    /// No drill (a check that custodians still have their shares) has this ID.
     #[error("there is no drill with this id")]
     NoDrill,
-    /// A custodian failed to prove that they have their share: the public key is unknown, or the signature is invalid.
-    #[error("the signature is not from a custodian of this group, or is not for the current drill's challenge")]
+    /// The share is not one of those that the drill checks, or that the replacement has created.
+    #[error("this share belongs to another set of shares")]
+    UnknownShare,
+    /// A custodian failed to prove that they have their share, because the signature is invalid.
+    #[error("the signature is not from this custodian, or is not for the current drill's challenge")]
     WrongSignature,
     /// A rate limit for the client's network, the session or the share is exceeded.
     #[error("too many requests")]
@@ -134,6 +137,15 @@ pub enum QuorumRefusal {
     /// A request to replace the shares lacks the public key of at least one new custodian.
     #[error("each new custodian needs a public key")]
     MissingRecipient,
+    /// The request can no longer be declined, because its secret has been reconstructed.
+    #[error("the shares have already been combined")]
+    TooLate,
+    /// The browser session that made the request has signed out.
+    #[error("the account that started this quorum session has signed out")]
+    SignedOut,
+    /// A drill or a set of new shares would exceed `quorum.max_bytes`.
+    #[error("the storage for drills and new shares is full (quorum.max_bytes)")]
+    StorageFull,
 }
 
 /// The error of a quorum operation: either a [`QuorumRefusal`] or an internal error, such as an unavailable store.

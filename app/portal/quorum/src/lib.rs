@@ -18,7 +18,7 @@
 //! | `records` | the stored session, and the rules for accepting shares into it |
 //! | `participant`, `response` | the account behind a request, and who has approved or declined it |
 //! | `tables` | the store keys of all records and rate limits |
-//! | `service` | the quorum's operations and their rate limits |
+//! | `service` | the quorum's operations, their rate limits and the storage quota |
 //! | `pages`, `api` | HTML and JSON routes |
 //!
 //! Tests are beside the code, and in `app/tests/mfa/quorum`, `server/tests/http/quorum` and `end2end/tests/quorum`.
@@ -55,7 +55,7 @@ pub use error::{QuorumRefusal, UseCaseError};
 pub use pages::events::Streams;
 #[cfg(debug_assertions)]
 pub use pages::samples::samples;
-pub use participant::Participant;
+pub use participant::{Participant, Respondent};
 pub use pasted::is_armored;
 pub use postern_core::model::{DrillId, QuorumId as SessionId};
 pub use response::{Responder, Response, ResponseKind};

@@ -1,7 +1,7 @@
 //! Identifies the account that splits a secret, makes a request, or responds to one.
 
 use postern_core::engine::{InternalError, Result};
-use postern_core::model::{EmailAddress, Timestamp};
+use postern_core::model::{BrowserId, EmailAddress, SessionHandle, Timestamp};
 use postern_core::rules::Availability;
 use postern_identity::Backend;
 use postern_identity::accounts::tables;
@@ -19,6 +19,19 @@ pub struct Participant {
     /// The account's email address, or `None` if the address is not verified.
     pub address: Option<EmailAddress>,
     sign_in_epoch: Option<u64>,
+    /// The browser session in which the account takes part. `None` in records from before Postern 0.8.0.
+    #[serde(default)]
+    pub(crate) session: Option<SessionHandle>,
+}
+
+/// What has become of a requester's sign-in since they made their request.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Access {
+    SignedIn,
+    /// The browser session has ended. The same account can continue from another one.
+    SignedOut,
+    /// The account has expired, or was deleted, disabled or signed out everywhere.
+    Revoked,
 }
 
 impl Participant {
@@ -43,14 +56,31 @@ impl Participant {
     pub fn new(state: &SessionState) -> Result<Self> {
         let actor = Actor::account(ActorKind::Session, state.session.user, state.user());
         let address = state.address()?.filter(|_| state.user().has_proved_address());
-        Ok(Self { actor, address, sign_in_epoch: state.user().sign_in_epoch() })
+        Ok(Self { actor, address, sign_in_epoch: state.user().sign_in_epoch(), session: Some(state.session.handle) })
     }
 
-    /// Returns whether the requester has lost access since making the request. That happens when their account expires,
-    /// or is deleted, disabled or signed out everywhere.
-    pub(crate) async fn is_revoked(&self, backend: &Backend, now: Timestamp) -> Result<bool, InternalError> {
-        let Some(id) = self.actor.id else { return Ok(true) };
+    pub(crate) async fn access(&self, backend: &Backend, now: Timestamp) -> Result<Access, InternalError> {
+        let Some(id) = self.actor.id else { return Ok(Access::Revoked) };
         let found = backend.get(&tables::user(id)).await?;
-        Ok(found.is_none_or(|user| user.has_ended(now) || user.sign_in_epoch() != self.sign_in_epoch))
+        Ok(match found.filter(|user| !user.has_ended(now) && user.sign_in_epoch() == self.sign_in_epoch) {
+            None => Access::Revoked,
+            Some(user) if self.session.is_some_and(|handle| user.session_origin(handle).is_none()) => Access::SignedOut,
+            Some(_) => Access::SignedIn,
+        })
+    }
+}
+
+/// Whoever approves, declines or views a request. Either field is enough to recognise them later.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Respondent<'a> {
+    /// The signed-in account, which the request's page and the audit log will show.
+    pub account: Option<&'a Participant>,
+    /// The random value of a cookie that only this person's browser has.
+    pub browser: Option<BrowserId>,
+}
+
+impl<'a> From<Option<&'a Participant>> for Respondent<'a> {
+    fn from(account: Option<&'a Participant>) -> Self {
+        Self { account, browser: None }
     }
 }

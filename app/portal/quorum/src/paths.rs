@@ -1,6 +1,6 @@
 //! URL paths that are used only inside this crate.
 
-use postern_core::model::QuorumId;
+use postern_core::model::{DrillId, QuorumId};
 use postern_web::ui::path::Page;
 
 postern_web::pages! {
@@ -15,4 +15,14 @@ postern_web::pages! {
 /// Returns the path of a quorum session's page, which the requester and the custodians both use.
 pub(crate) fn session(id: QuorumId) -> String {
     format!("{}/{id}", Page::QUORUM)
+}
+
+/// Returns the path of the form that removes a share from the page of a finished replacement.
+pub(crate) fn remove_new_share(id: QuorumId) -> String {
+    format!("{}/remove", session(id))
+}
+
+/// Returns the path of the form that deletes a drill.
+pub(crate) fn delete_drill(id: DrillId) -> String {
+    format!("{}/drills/{id}/delete", Page::QUORUM)
 }

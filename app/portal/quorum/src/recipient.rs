@@ -2,6 +2,7 @@
 
 #![expect(deprecated, reason = "age deprecates all but post-quantum keys, which few custodians have")]
 
+use std::collections::HashSet;
 use std::str::FromStr;
 
 use age::{ssh, tag, tagpq, x25519};
@@ -84,13 +85,13 @@ pub(super) fn fingerprint(key: &str) -> String {
     HEXLOWER.encode(&Sha256::digest(format!("{key}\n"))[..16])
 }
 
-/// Parses the recipients' public keys. The list must be empty or have exactly `size` entries.
-pub(super) fn parse_recipients(texts: &[String], size: u8) -> Result<Vec<Recipient>, QuorumRefusal> {
+/// Parses the recipients' public keys. The list must be empty or have exactly `size` different entries.
+pub(super) fn parse_recipients(texts: &[String], size: usize) -> Result<Vec<Recipient>, QuorumRefusal> {
     // Detect PGP before counting the recipients, because each line of an armored PGP key would count as a recipient.
     if texts.iter().any(|text| is_pgp(text)) {
         return Err(QuorumRefusal::PgpKey);
     }
-    if !texts.is_empty() && texts.len() != usize::from(size) {
+    if !texts.is_empty() && texts.len() != size {
         return Err(QuorumRefusal::RecipientCount);
     }
     let parse = |(i, text): (usize, &String)| {
@@ -99,7 +100,12 @@ pub(super) fn parse_recipients(texts: &[String], size: u8) -> Result<Vec<Recipie
             RecipientError::AgeType => QuorumRefusal::UnsupportedAgeKey(i + 1),
         })
     };
-    texts.iter().enumerate().map(parse).collect()
+    let recipients = texts.iter().enumerate().map(parse).collect::<Result<_, _>>()?;
+
+    // Bech32 is valid in either case, so the same age key has two spellings.
+    let mut seen = HashSet::new();
+    let duplicate = texts.iter().position(|text| !seen.insert(normalize_key(text).to_ascii_lowercase()));
+    duplicate.map_or(Ok(recipients), |i| Err(QuorumRefusal::DuplicateRecipient(i + 1)))
 }
 
 /// Returns whether `text` looks like a PGP key or a 40-digit PGP fingerprint.
@@ -171,6 +177,8 @@ mod tests {
             (&[AGE][..], QuorumRefusal::RecipientCount),
             (&[AGE, ""], QuorumRefusal::InvalidRecipient(2)),
             (&[AGE, "age1nobody"], QuorumRefusal::InvalidRecipient(2)),
+            (&[AGE, &AGE.to_uppercase()], QuorumRefusal::DuplicateRecipient(2)),
+            (&[ED25519, &ED25519.replace("ada@", "ben@")], QuorumRefusal::DuplicateRecipient(2)),
             (&[ECDSA, AGE], QuorumRefusal::InvalidRecipient(1)),
             (&["ssh-ed25519 AAAA", AGE], QuorumRefusal::InvalidRecipient(1)),
             (&["age1pq1qqqq", AGE], QuorumRefusal::UnsupportedAgeKey(1)),

@@ -19,6 +19,7 @@ use sha2::{Digest, Sha256};
 use zeroize::Zeroizing;
 
 use super::deal::ShareSet;
+use super::drill::DrillKey;
 use super::error::{QuorumRefusal, Result};
 use super::participant::Participant;
 use super::response::{Declines, Responder, Response, ResponseKind};
@@ -69,7 +70,7 @@ pub(super) struct Session {
     /// Hashes of the shares that proved to be forged, newest last. These shares are refused if submitted again.
     forged: Vec<Fingerprint>,
     /// Whether an attempt to reconstruct the secret from the current shares has already failed.
-    search_failed: bool,
+    pub search_failed: bool,
     /// The share indexes of the custodians who approved replacing the shares. The audit log needs this list after the
     /// submitted shares have been deleted.
     #[serde(default)]
@@ -137,6 +138,15 @@ pub(super) struct Sender {
     pub responder: Responder,
 }
 
+/// What a decline has changed.
+pub(super) struct Declined {
+    pub has_withdrawn: bool,
+    /// The indexes of the withdrawn shares, except those that were still encrypted.
+    pub share_indexes: Vec<u8>,
+    /// Whether the audit event names the account. It does not if it stands for everybody beyond the list's limit.
+    pub is_named: bool,
+}
+
 impl Session {
     /// Returns a new session with the requester's share.
     pub(super) fn begin(
@@ -165,16 +175,28 @@ impl Session {
         })
     }
 
-    /// Stores the newly created shares for download until `expires_at`. Deletes the old shares that custodians
-    /// submitted as approval. A second call does nothing.
-    pub(super) fn store_new_shares(&mut self, new_shares: &ShareSet, expires_at: Timestamp) {
+    /// Stores the newly created shares for download, and deletes everybody's answers, including the old shares. A
+    /// second call does nothing.
+    pub(super) fn store_new_shares(&mut self, new_shares: &ShareSet) {
         if let Some(redeal) = self.redeal.as_mut().filter(|redeal| redeal.new_shares.is_none()) {
             redeal.new_shares = Some(new_shares.clone());
             self.discarded_indexes = self.verified_indexes();
             self.shares.clear();
             self.waiting.clear();
-            self.expires_at = expires_at;
+            self.rejected.clear();
+            self.declines = Declines::default();
         }
+    }
+
+    /// Returns when the store deletes the session. New shares cannot be made again, so they never expire.
+    pub(super) fn stored_until(&self) -> Option<Timestamp> {
+        (!self.has_new_shares()).then_some(self.expires_at)
+    }
+
+    /// Returns the public drill keys of the shares that have proved genuine.
+    pub(super) fn drill_keys(&self, identity: &Identity) -> Result<Vec<String>, InternalError> {
+        let verified = self.shares.iter().filter(|stored| stored.verified);
+        verified.map(|stored| Ok(DrillKey::from_share(&stored.open(identity)?).public_key())).collect()
     }
 
     pub(super) fn has_new_shares(&self) -> bool {
@@ -216,28 +238,25 @@ impl Session {
             .extend(self.waiting.iter().map(|waiting| response(&waiting.responder, ResponseKind::AwaitingDecryption)));
 
         responses.extend(self.rejected.iter().map(|(sender, reason)| response(sender, (*reason).into())));
-        responses.extend(self.declines.responses().filter(|decline| !self.is_withdrawn(&decline.responder)));
+        responses.extend(self.declines.responses());
         responses
     }
 
-    /// Records that a person has declined, and returns the new entry. Returns `None` if nothing has changed, because
-    /// the decline is already listed or the request has already produced its new shares.
-    pub(super) fn decline(&mut self, responder: Responder) -> Option<Responder> {
-        if self.has_new_shares() {
-            return None;
+    /// Records that a person has declined, and withdraws the shares that they have sent. The requester's own share
+    /// always stays. Returns `None` if nothing has changed.
+    pub(super) fn decline(&mut self, responder: &Responder) -> Result<Option<Declined>, QuorumRefusal> {
+        if self.is_reconstructed() || self.has_new_shares() {
+            return Err(QuorumRefusal::TooLate);
         }
-        let address = responder.address.as_ref();
-        if self.declines.get(address).is_some_and(|earlier| self.is_withdrawn(earlier)) {
-            self.declines.remove(address);
-        }
-        self.declines.add(responder)
-    }
+        let withdrawn = self.shares.extract_if(1.., |stored| stored.responder.is_same_person(responder));
+        let share_indexes: Vec<u8> = withdrawn.map(|stored| stored.index).sorted().dedup().collect();
+        let unread = self.waiting.extract_if(.., |waiting| waiting.responder.is_same_person(responder)).count();
+        self.search_failed &= share_indexes.is_empty();
 
-    /// Returns whether the person who declined has changed their mind, by sending a share since then.
-    fn is_withdrawn(&self, decline: &Responder) -> bool {
-        let stored = self.shares.iter().map(|stored| &stored.responder);
-        let mut approvals = stored.chain(self.waiting.iter().map(|waiting| &waiting.responder));
-        decline.address.is_some() && approvals.any(|it| it.address == decline.address && it.at >= decline.at)
+        let has_withdrawn = !share_indexes.is_empty() || unread > 0;
+        let entry = self.declines.add(responder);
+        let is_named = has_withdrawn || entry.is_some_and(|entry| entry.account.is_some());
+        Ok((has_withdrawn || entry.is_some()).then_some(Declined { has_withdrawn, share_indexes, is_named }))
     }
 
     /// Stops a custodian from approving a replacement of the shares without knowing who would get the new ones.
@@ -251,6 +270,7 @@ impl Session {
     /// the genuine one by arriving first.
     pub(super) fn add_share(&mut self, share: &Share, sender: Sender) -> Result<()> {
         self.check_share(share).map_err(QuorumRefusal::from)?;
+        self.declines.remove(&sender.responder);
         self.store_share(share, sender)
     }
 
@@ -307,6 +327,7 @@ impl Session {
         if self.waiting.len() >= usize::from(self.group.size) {
             return Err(QuorumRefusal::TooManyWaiting.into());
         }
+        self.declines.remove(&responder);
         let encrypted = ByteBuf::from(file.as_bytes());
         self.waiting.push(WaitingShare { network, responder, encrypted });
         Ok(())

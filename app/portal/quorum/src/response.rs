@@ -1,14 +1,13 @@
 //! How people have responded to a request: who approved it, who declined it, and whose share was rejected.
 
-use postern_core::model::{EmailAddress, Timestamp};
+use postern_core::model::{EmailAddress, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
 use super::error::QuorumRefusal;
-use super::participant::Participant;
 
-/// The maximum number of accounts that a request lists as having declined. Anybody who has its link can decline, so
-/// the list needs a limit.
-const MAX_NAMED_DECLINES: usize = 10;
+/// How many people with an address a request lists as having declined, and how many without one. Anybody who has its
+/// link can decline, so the list needs a limit. Strangers cannot use up the room for accounts.
+const MAX_LISTED_DECLINES: usize = 10;
 
 /// Who responded to a request, and when.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -18,11 +17,27 @@ pub struct Responder {
     pub address: Option<EmailAddress>,
     /// When the person responded. `None` for a share that was submitted before Postern 0.7.0.
     pub at: Option<Timestamp>,
+    #[serde(default)]
+    pub(crate) account: Option<UserId>,
+    /// A keyed hash of the cookie that identifies the person's browser.
+    #[serde(default)]
+    pub(crate) browser: Option<String>,
 }
 
 impl Responder {
-    pub(super) fn new(participant: Option<&Participant>, at: Timestamp) -> Self {
-        Self { address: participant.and_then(|participant| participant.address.clone()), at: Some(at) }
+    /// Returns whether both responses come from one person. Two accounts are two people, even in the same browser.
+    pub(crate) fn is_same_person(&self, other: &Self) -> bool {
+        if let (Some(own), Some(other)) = (self.account, other.account) {
+            return own == other;
+        }
+        // Responses from before Postern 0.8.0 have only an address.
+        (self.browser.is_some() && self.browser == other.browser)
+            || (self.address.is_some() && self.address == other.address)
+    }
+
+    /// Returns whether there is nothing by which to recognise the person again.
+    const fn is_unknown(&self) -> bool {
+        self.address.is_none() && self.account.is_none() && self.browser.is_none()
     }
 }
 
@@ -52,48 +67,39 @@ pub enum ResponseKind {
     Displaced,
     /// The person declined the request.
     Declined,
-    /// At least one more person declined the request. Only the first ten accounts that decline are listed by address,
-    /// and this single entry stands for all the rest.
+    /// At least one more person declined the request. This single entry stands for all who have no row of their own.
     OthersDeclined,
 }
 
-/// The people who have declined a request. The first ten accounts are listed with their addresses. One entry without an
-/// address represents everybody else.
+/// The people whose last answer to a request was to decline it.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Declines(Vec<Responder>);
 
 impl Declines {
     /// Records that a person has declined, and returns the new entry. Returns `None` if nothing was added, because the
     /// person is already listed or is covered by the entry for everybody else.
-    pub(super) fn add(&mut self, responder: Responder) -> Option<Responder> {
-        if self.has(responder.address.as_ref()) {
+    pub(super) fn add(&mut self, responder: &Responder) -> Option<&Responder> {
+        if self.0.iter().any(|entry| entry.is_same_person(responder)) {
             return None;
         }
-        let entry = if self.is_full() { Responder { address: None, ..responder } } else { responder };
-        (!self.has(entry.address.as_ref())).then(|| self.0.push_mut(entry).clone())
+        let is_alike = |entry: &&Responder| entry.address.is_some() == responder.address.is_some();
+        if !responder.is_unknown() && self.0.iter().filter(is_alike).count() < MAX_LISTED_DECLINES {
+            return Some(self.0.push_mut(responder.clone()));
+        }
+        if self.0.iter().any(Responder::is_unknown) {
+            return None;
+        }
+        Some(self.0.push_mut(Responder { at: responder.at, ..Responder::default() }))
     }
 
-    pub(super) fn get(&self, address: Option<&EmailAddress>) -> Option<&Responder> {
-        self.0.iter().find(|entry| entry.address.as_ref() == address)
-    }
-
-    pub(super) fn remove(&mut self, address: Option<&EmailAddress>) {
-        self.0.retain(|entry| entry.address.as_ref() != address);
+    pub(super) fn remove(&mut self, responder: &Responder) {
+        self.0.retain(|entry| !entry.is_same_person(responder));
     }
 
     pub(super) fn responses(&self) -> impl Iterator<Item = Response> {
         self.0.iter().map(|responder| {
-            let is_for_others = responder.address.is_none() && self.is_full();
-            let kind = if is_for_others { ResponseKind::OthersDeclined } else { ResponseKind::Declined };
+            let kind = if responder.is_unknown() { ResponseKind::OthersDeclined } else { ResponseKind::Declined };
             Response { responder: responder.clone(), kind }
         })
-    }
-
-    fn has(&self, address: Option<&EmailAddress>) -> bool {
-        self.get(address).is_some()
-    }
-
-    fn is_full(&self) -> bool {
-        self.0.iter().filter(|entry| entry.address.is_some()).count() >= MAX_NAMED_DECLINES
     }
 }

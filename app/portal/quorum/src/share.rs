@@ -4,10 +4,10 @@
 use std::str::FromStr;
 
 use data_encoding::{BASE32, BASE64URL_NOPAD};
-use postern_core::model::Secret;
+use postern_core::model::{QuorumId, Secret};
 use sha2::{Digest, Sha256};
 
-use super::pasted::clean_pasted;
+use super::pasted::{clean_pasted, is_armored};
 
 const VERSION: u8 = 1;
 /// The version byte of shares that have a `purpose` field. That field follows the header, as a length byte and UTF-8
@@ -52,6 +52,14 @@ impl Group {
     /// Returns a short, human-readable group identifier: the first bytes of the ID in base32.
     pub fn prefix(&self) -> String {
         BASE32.encode(&self.id[..PREFIX_BYTES])
+    }
+
+    /// Returns the ID that identifies this set of shares in the store: the first 16 bytes of the secret's salted hash.
+    ///
+    /// [`Self::id`] cannot serve as this ID, because an attacker can create shares that have the same one as a victim's
+    /// shares. By replacing their own shares, the attacker would then revoke the victim's too.
+    pub fn set_id(&self) -> QuorumId {
+        QuorumId::from(std::array::from_fn(|i| self.commitment[i]))
     }
 
     /// Returns a fingerprint that identifies this set of shares in the audit log. The fingerprint is a part of the
@@ -111,6 +119,8 @@ pub enum ShareError {
     Damaged,
     #[error("the share's fields are inconsistent")]
     Inconsistent,
+    #[error("the share is still encrypted: decrypt it with `age -d` first")]
+    Encrypted,
 }
 
 /// Computes a share's checksum: the first 4 bytes of the SHA-256 of `prefix` and `body`.
@@ -134,6 +144,7 @@ impl FromStr for Share {
 
     /// Parses a pasted share, ignoring line wraps, quoting and surrounding text. Only the prefix is case-insensitive.
     fn from_str(text: &str) -> Result<Self, ShareError> {
+        let fallback = if is_armored(text) { ShareError::Encrypted } else { ShareError::Malformed };
         let text = clean_pasted(text).ok_or(ShareError::Malformed)?;
         let mut error = None;
         for (position, _) in text.match_indices('$') {
@@ -146,7 +157,7 @@ impl FromStr for Share {
                 Err(cause) => error = error.or(Some(cause)),
             }
         }
-        Err(error.unwrap_or(ShareError::Malformed))
+        Err(error.unwrap_or(fallback))
     }
 }
 

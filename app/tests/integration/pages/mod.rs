@@ -239,7 +239,7 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
         for form in forms {
             let form = form.split("</form>").next().unwrap_or_default();
 
-            let method = if name.starts_with("vault") {
+            let method = if name.starts_with("vault") || is_drills_share_form(&name, form) {
                 "dialog"
             } else if is_query(form) {
                 "get"
@@ -248,9 +248,15 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
             };
 
             assert!(form.contains(&format!("method=\"{method}\"")), "{name}: {form}");
-            assert!(form.contains("<button type=\"submit\""), "{name}: {form}");
+            // A drill's script submits the signature.
+            assert!(form.contains("<button type=\"submit\"") || form.contains("name=\"signature\""), "{name}: {form}");
         }
     }
+}
+
+/// The share that answers a drill must never be posted.
+fn is_drills_share_form(page: &str, form: &str) -> bool {
+    page.starts_with("quorum-drill") && form.contains("name=\"share\"")
 }
 
 /// Without `multipart/form-data`, a browser sends only the file's name. File fields without a `name` are exempt,
@@ -308,7 +314,7 @@ fn non_repeatable_forms_have_submission_token() {
 
     for (name, html) in all_pages().iter().filter(|(name, _)| !name.starts_with("vault")) {
         for form in html.split("<form").skip(1).filter_map(|form| form.split("</form>").next()) {
-            if !is_query(form) && !form.contains("name=\"submission\"") {
+            if !is_query(form) && !is_drills_share_form(name, form) && !form.contains("name=\"submission\"") {
                 let action = attributes(form, " action=\"").first().map(ToString::to_string);
                 without_token.insert(action.unwrap_or_else(|| panic!("{name}: {form}")));
             }

@@ -126,7 +126,7 @@ async fn declining_changes_nothing_once_the_shares_have_been_replaced() {
     app.approve(&redeal, &shares[1]).await.expect("agreed");
     app.redeal(&redeal).await.expect("new shares");
 
-    app.quorum.decline(&redeal.id, network(2), None).await.done();
+    assert_eq!(app.quorum.decline(&redeal.id, network(2), None).await.or_refusal(), Err(QuorumRefusal::TooLate));
 
     assert_eq!(app.quorum.progress(&redeal.id).await.done().responses, []);
 }
@@ -146,7 +146,65 @@ async fn replacing_the_custodians_invalidates_other_pending_requests_to_replace_
     app.redeal(&redeal[0]).await.expect("new shares");
 
     assert_eq!(app.redeal(&redeal[1]).await, Err(QuorumRefusal::Retired));
-    assert!(app.new_shares(&redeal[0]).await.is_some() && app.new_shares(&redeal[1]).await.is_none());
+    assert!(app.new_shares(&redeal[0]).await.is_some());
+    assert_eq!(app.quorum.progress(&redeal[1].id).await.or_refusal(), Err(QuorumRefusal::Retired));
+}
+
+#[tokio::test]
+async fn refused_requests_do_not_use_up_the_ten_replacements_of_a_day() {
+    let app = TestApp::open().await;
+    let custodians = Custodians::new(2);
+    let shares = app.deal_shares(2, 2).await;
+
+    for _ in 0..10 {
+        assert_eq!(
+            app.request_redeal(&shares[0], &Custodians::new(1)).await.map(drop),
+            Err(QuorumRefusal::InvalidNumbers)
+        );
+        let cut = app.request_redeal(&shares[0][..40], &custodians).await;
+        assert!(matches!(cut, Err(QuorumRefusal::InvalidShare(_))), "{cut:?}");
+        app.request_redeal(&shares[0], &custodians).await.expect("a session");
+    }
+
+    let refusal = app.request_redeal(&shares[0], &custodians).await;
+    assert!(matches!(refusal, Err(QuorumRefusal::TooManyRequests { .. })), "{refusal:?}");
+}
+
+#[tokio::test]
+async fn new_shares_stay_until_each_owner_has_removed_theirs() {
+    let app = TestApp::open().await;
+    let custodians = Custodians::new(2);
+    let shares = app.deal_shares(2, 2).await;
+    let redeal = app.request_redeal(&shares[0], &custodians).await.expect("a session");
+    app.approve(&redeal, &shares[1]).await.expect("agreed");
+    app.redeal(&redeal).await.expect("new shares");
+    let remove = async |share| app.quorum.remove_new_share(&redeal.id, network(1), share).await.or_refusal();
+
+    app.advance(Duration::from_hours(3_650 * 24));
+    let files = app.new_shares(&redeal).await.expect("new shares");
+    let new = custodians.open(&files);
+    assert_eq!(remove(&shares[0]).await, Err(QuorumRefusal::UnknownShare), "a former custodian knows the link");
+    assert!(matches!(remove(&files[0]).await, Err(QuorumRefusal::InvalidShare(_))), "and the encrypted shares");
+
+    assert_eq!(remove(&new[0]).await, Ok(()));
+    assert_eq!(app.new_shares(&redeal).await, Some(vec![String::new(), files[1].clone()]));
+    assert_eq!(remove(&new[1]).await, Ok(()));
+    assert_eq!(app.quorum.progress(&redeal.id).await.or_refusal(), Err(QuorumRefusal::NoSession));
+    assert_eq!(app.request_redeal(&shares[0], &custodians).await.map(drop), Err(QuorumRefusal::Retired));
+}
+
+#[tokio::test]
+async fn old_shares_keep_working_if_there_is_no_room_for_new_ones() {
+    let mut app = TestApp::open().await;
+    app.quorum = (*app.quorum).clone().with_max_bytes(100).into();
+    let shares = app.deal_shares(2, 2).await;
+    let redeal = app.request_redeal(&shares[0], &Custodians::new(2)).await.expect("a session");
+    app.approve(&redeal, &shares[1]).await.expect("agreed");
+
+    assert_eq!(app.redeal(&redeal).await, Err(QuorumRefusal::StorageFull));
+
+    assert_eq!(app.new_shares(&redeal).await, None);
+    app.begin(&shares[0]).await;
 }
 
 #[tokio::test]
@@ -201,6 +259,7 @@ async fn duplicate_custodian_public_key_is_rejected() {
     let first = custodians.0[0].clone();
     custodians.0.push(first);
     assert_eq!(app.request_redeal(&shares[0], &custodians).await.map(drop), Err(QuorumRefusal::DuplicateRecipient(3)));
+    assert_eq!(app.deal((2, 3), &custodians.keys()).await, Err(QuorumRefusal::DuplicateRecipient(3)));
 }
 
 /// A share whose purpose was altered does not combine with the other shares.

@@ -1,4 +1,5 @@
-//! The quorum session of a signed-in requester ends when the requester's access is revoked.
+//! The quorum session of a signed-in requester ends when the requester's access is revoked, and gives no codes
+//! while they are signed out.
 
 use age::x25519::Identity;
 use postern_quorum::{
@@ -14,7 +15,7 @@ pub(super) async fn identify(visitor: &Visitor) -> Participant {
     Participant::new(&state).done()
 }
 
-const fn request<'a>(requester: &'a Participant, share: &'a str) -> QuorumSessionRequest<'a> {
+pub(super) const fn request<'a>(requester: &'a Participant, share: &'a str) -> QuorumSessionRequest<'a> {
     QuorumSessionRequest {
         requester: Some(requester),
         share,
@@ -46,6 +47,26 @@ async fn reporting_an_account_as_compromised_ends_the_quorum_session_it_started(
 
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::SessionEnded));
     assert_eq!(app.quorum.progress(&session.id).await.or_refusal(), Err(QuorumRefusal::SessionEnded));
+}
+
+#[tokio::test]
+async fn signing_out_stops_the_codes_until_the_same_account_has_signed_in_again() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let session = approved_request(&ada).await;
+    let resume = async |visitor| {
+        let account = identify(&visitor).await;
+        app.quorum.resume(&session.id, network(1), session.private_key.expose(), &account).await.or_refusal()
+    };
+
+    app.portal.identity.sessions.end(&ada.context).await.done();
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::SignedOut));
+
+    assert_eq!(resume(app.account("eve@example.org").await).await, Err(QuorumRefusal::SignedOut));
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::SignedOut));
+
+    assert_eq!(resume(email_account(&app).await).await, Ok(()));
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 }
 
 #[tokio::test]

@@ -1,13 +1,11 @@
 //! Who has approved or declined a request, as its page and the audit log name them.
 
-use std::time::Duration;
-
 use postern_admin::AuditQuery;
 use postern_quorum::ResponseKind::{Approved, Declined, Displaced, NotNeeded, OthersDeclined, Rejected, Requested};
-use postern_quorum::{NewQuorumSession, Participant, QuorumRefusal, ResponseKind, SubmittedShare};
+use postern_quorum::{NewQuorumSession, Participant, QuorumRefusal, Respondent, ResponseKind, SubmittedShare};
 
 use super::forged::forged;
-use super::requesters::identify;
+use super::requesters::{identify, request};
 use crate::harness::{ResultExt, TestApp, network};
 
 /// The name that these tests use for somebody who is not signed in.
@@ -43,6 +41,11 @@ impl TestApp {
         names.sort();
         names
     }
+}
+
+/// Returns somebody who is not signed in.
+fn browser(number: u8) -> Respondent<'static> {
+    Respondent { account: None, browser: Some([number; 16].into()) }
 }
 
 fn name_in(address: Option<String>) -> String {
@@ -101,19 +104,104 @@ async fn forger_stays_on_the_list_when_later_shares_displace_hers() {
 }
 
 #[tokio::test]
-async fn somebody_who_has_changed_their_mind_can_decline_again() {
+async fn declining_withdraws_the_share_that_the_same_account_has_sent() {
     let app = TestApp::open().await;
     let ben = app.participant("ben").await;
     let shares = app.deal_shares(3, 3).await;
     let session = app.begin(&shares[0]).await;
-    app.quorum.decline(&session.id, network(1), Some(&ben)).await.done();
+    assert!(!app.quorum.decline(&session.id, network(1), Some(&ben)).await.done());
     app.approve_as(&session, &ben, &shares[1]).await.expect("share accepted");
-    app.advance(Duration::from_mins(2));
 
-    app.quorum.decline(&session.id, network(1), Some(&ben)).await.done();
+    assert!(app.quorum.decline(&session.id, network(2), Some(&ben)).await.done());
 
-    app.assert_rows(&session, &[(NOBODY, Requested), ("ben", Approved), ("ben", Declined)]).await;
+    app.assert_rows(&session, &[(NOBODY, Requested), ("ben", Declined)]).await;
+    app.submit(&session.id, &shares[2]).await.expect("share accepted");
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::Incomplete { provided: 2, threshold: 3 }));
     assert_eq!(app.logged_people("quorum.declined").await, ["ben", "ben"]);
+    assert!(app.logged_values("quorum.declined").await.contains(&"shares: 2".to_owned()));
+}
+
+#[tokio::test]
+async fn declining_withdraws_an_encrypted_share_that_the_same_browser_has_sent() {
+    let app = TestApp::open().await;
+    let shares = app.deal_shares(2, 2).await;
+    let session = app.begin(&shares[0]).await;
+    let key: age::x25519::Recipient = session.public_key.parse().expect("a recipient");
+    let file = age::encrypt_and_armor(&key, shares[1].as_bytes()).expect("an age file");
+    app.quorum.submit_share(&session.id, network(1), browser(1), SubmittedShare::Encrypted(&file)).await.done();
+
+    assert!(app.quorum.decline(&session.id, network(1), browser(1)).await.done());
+
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::Incomplete { provided: 1, threshold: 2 }));
+}
+
+#[tokio::test]
+async fn declining_removes_neither_the_requesters_share_nor_anybody_elses() {
+    let app = TestApp::open().await;
+    let (ada, ben) = (app.participant("ada").await, app.participant("ben").await);
+    let shares = app.deal_shares(3, 3).await;
+    let session = app.quorum.begin_session(network(1), request(&ada, &shares[0])).await.done();
+    let at_one_computer = |account| Respondent { account: Some(account), ..browser(1) };
+    app.quorum
+        .submit_share(&session.id, network(1), at_one_computer(&ben), SubmittedShare::Plain(&shares[1]))
+        .await
+        .done();
+    app.submit(&session.id, &shares[2]).await.expect("share accepted");
+
+    for who in [at_one_computer(&ada), browser(2), Respondent::default()] {
+        assert!(!app.quorum.decline(&session.id, network(1), who).await.done());
+    }
+
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
+}
+
+#[tokio::test]
+async fn declining_is_too_late_once_the_secret_has_been_reconstructed() {
+    let app = TestApp::open().await;
+    let ben = app.participant("ben").await;
+    let shares = app.deal_shares(2, 2).await;
+    let session = app.begin(&shares[0]).await;
+    app.approve_as(&session, &ben, &shares[1]).await.expect("share accepted");
+    app.code(&session).await.expect("a code");
+
+    let refusal = app.quorum.decline(&session.id, network(1), Some(&ben)).await.or_refusal();
+
+    assert_eq!(refusal, Err(QuorumRefusal::TooLate));
+    app.assert_rows(&session, &[(NOBODY, Requested), ("ben", Approved)]).await;
+}
+
+#[tokio::test]
+async fn decline_is_never_stored_without_its_audit_event() {
+    for calls in 0.. {
+        let app = TestApp::open().await;
+        let session = app.begin(&app.deal_shares(2, 2).await[0]).await;
+
+        app.store.fail_after(calls);
+        let result = app.quorum.decline(&session.id, network(1), None).await;
+        app.store.set_down(false);
+
+        let is_stored = app.quorum.progress(&session.id).await.done().responses.len() == 2;
+        assert_eq!(is_stored, result.is_ok(), "after {calls} calls");
+        if is_stored {
+            return assert_eq!(app.logged_people("quorum.declined").await, [NOBODY]);
+        }
+    }
+}
+
+#[tokio::test]
+async fn strangers_who_decline_get_a_row_each_but_cannot_crowd_out_an_account() {
+    let app = TestApp::open().await;
+    let shares = app.deal_shares(3, 3).await;
+    let session = app.begin(&shares[0]).await;
+
+    for number in 1..=12 {
+        app.quorum.decline(&session.id, network(1), browser(number)).await.done();
+    }
+    app.quorum.decline(&session.id, network(1), Some(&app.participant("ben").await)).await.done();
+    app.quorum.submit_share(&session.id, network(1), browser(1), SubmittedShare::Plain(&shares[1])).await.done();
+
+    let (first, last) = ([(NOBODY, Requested), (NOBODY, Approved)], [(NOBODY, OthersDeclined), ("ben", Declined)]);
+    app.assert_rows(&session, &[&first[..], &vec![(NOBODY, Declined); 9], &last].concat()).await;
 }
 
 #[tokio::test]
@@ -123,7 +211,7 @@ async fn somebody_who_has_declined_can_still_approve() {
     let shares = app.deal_shares(2, 2).await;
     let session = app.begin(&shares[0]).await;
 
-    for who in [Some(&ben), None, Some(&ben), None] {
+    for who in [Some(&ben).into(), browser(1), Some(&ben).into(), browser(1)] {
         app.quorum.decline(&session.id, network(1), who).await.done();
     }
     app.assert_rows(&session, &[(NOBODY, Requested), ("ben", Declined), (NOBODY, Declined)]).await;

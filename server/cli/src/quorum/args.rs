@@ -63,6 +63,9 @@ pub(super) enum DrillCommand {
     /// Shows which custodians have answered the current drill
     #[command(after_help = examples(&["quorum drill status $DRILL"]))]
     Status(DrillArg),
+    /// Deletes the drill with its names and answers. You cannot run drills for these shares afterwards
+    #[command(after_help = examples(&["quorum drill delete $DRILL"]))]
+    Delete(DrillArg),
 }
 
 #[derive(Debug, Args)]

@@ -84,7 +84,8 @@ fn deal(args: &DealArgs, portal: Option<&PortalClient>) -> Result<CommandOutput>
     let mut lines = vec![format!("Secret {prefix}: any {threshold} of these {size} shares can create codes together.")];
     let mut json = json!({ "prefix": prefix, "drill": null });
     if let Some(portal) = portal.filter(|_| args.drill) {
-        let body = json!({ "prefix": prefix, "threshold": threshold, "custodians": public_keys });
+        let body =
+            json!({ "prefix": prefix, "purpose": args.purpose, "threshold": threshold, "custodians": public_keys });
         let drill: QuorumDrill = portal.fetch(Method::POST, "/drills", Some(&body))?;
         let link = portal.page_url(&format!("/drills/{}", drill.id));
         lines.push(format!("Drills for the custodians: {link}"));
@@ -182,7 +183,12 @@ fn join(args: &JoinArgs, portal: &PortalClient) -> Result<CommandOutput> {
     let body = if is_encrypted { json!({ "encrypted_share": share }) } else { json!({ "share": share }) };
     portal.send(Method::POST, &format!("/sessions/{id}/shares"), Some(&body))?;
     let (status, text) = if is_encrypted {
-        ("waiting", "Your encrypted share was received. It is checked when the next code is created.")
+        (
+            "waiting",
+            "Your encrypted share was received. It is checked when the next code is created. It counts only if you \
+             encrypted it with the session's key. If it is the file that you were given, decrypt it with `age -d` and \
+             join again.",
+        )
     } else {
         ("joined", "Your share was accepted.")
     };
@@ -207,9 +213,11 @@ fn status(session: &str, portal: &PortalClient) -> Result<CommandOutput> {
     let id = portal.session_id(session)?;
     let progress: QuorumProgress = portal.fetch(Method::GET, &format!("/sessions/{id}"), None)?;
     let QuorumProgress { prefix, provided, waiting, threshold, expires_at, .. } = &progress;
+    let has_failed = !progress.complete && *provided >= usize::from(*threshold);
+    let warning = if has_failed { " At least one share is forged, so another custodian has to join." } else { "" };
     let text = format!(
         "Secret {prefix}: {provided} of {threshold} custodians have joined. Encrypted shares that are not checked \
-         yet: {waiting}. The session ends at {expires_at}."
+         yet: {waiting}. The session ends at {expires_at}.{warning}"
     );
     Ok(CommandOutput { json: json!(progress), text })
 }
@@ -227,15 +235,14 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<CommandOutput>
         DrillCommand::Answer { drill, share_file } => {
             let id = portal.drill_id(&drill.id)?;
             let share: Share = read_secret(share_file.as_deref(), SHARE_PROMPT)?.expose().parse()?;
-            let QuorumDrill { challenge, custodians, .. } =
-                portal.fetch(Method::GET, &format!("/drills/{id}"), None)?;
+            let QuorumDrill { challenge, .. } = portal.fetch(Method::GET, &format!("/drills/{id}"), None)?;
 
             let key = DrillKey::from_share(&share);
-            let public_key = key.public_key();
-            let is_member = custodians.iter().any(|custodian| custodian.public_key == public_key);
-            ensure!(is_member, "this share belongs to another secret, so it cannot answer this drill");
-
-            let body = json!({ "public_key": public_key, "signature": key.sign(&id, &challenge) });
+            let body = json!({
+                "public_key": key.public_key(),
+                "signature": key.sign(&id, &challenge),
+                "share_set": share.group.set_id(),
+            });
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/answers"), Some(&body))?;
             Ok(drill_output("Your answer was recorded. ", &drill))
         }
@@ -243,6 +250,10 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<CommandOutput>
             let id = portal.drill_id(&drill.id)?;
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/restart"), None)?;
             Ok(drill_output("A new drill has started. ", &drill))
+        }
+        DrillCommand::Delete(drill) => {
+            portal.send(Method::DELETE, &format!("/drills/{}", portal.drill_id(&drill.id)?), None)?;
+            Ok(CommandOutput { json: json!({ "status": "deleted" }), text: "The drill was deleted.".to_owned() })
         }
         DrillCommand::Status(drill) => {
             let id = portal.drill_id(&drill.id)?;

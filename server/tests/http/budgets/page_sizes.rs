@@ -15,7 +15,7 @@ const BUDGET: [(&str, usize); 7] = [
     ("/", 21_300),
     ("/totp", 23_300),
     ("/sign-in", 20_000),
-    ("/quorum/split", 42_600),
+    ("/quorum/split", 42_500),
     ("/vault", 29_000),
     ("/api/docs", 27_000),
     ("/api/docs/applications", 37_500),

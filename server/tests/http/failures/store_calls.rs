@@ -179,7 +179,8 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
             || path.trim_end_matches('/') == "/api/v1/vault"
     };
     let is_form_get = |method: &Method, path: &str| {
-        let form_suffixes = ["/decline", "/shares", "/end", "/redeal", "/answers", "/drills", "/sample"];
+        let form_suffixes =
+            ["/decline", "/shares", "/end", "/redeal", "/answers", "/drills", "/sample", "/remove", "/delete"];
         let is_quorum_form = form_suffixes.iter().any(|form| path.starts_with("/quorum/") && path.ends_with(form));
         *method == Method::GET && (path.starts_with("/forms/") || is_quorum_form)
     };

@@ -1,12 +1,15 @@
 //! Quorum drills: custodians prove that they still have their share by signing a challenge with a key derived from it.
 
 use postern_quorum::{DrillKey, Share};
+use reqwest::Method;
 use serde_json::json;
-use testkit::app::TestApp;
+use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
 use crate::quorum::api::KEY;
+use crate::quorum::pages::deal;
+use crate::quorum::redeal::replace;
 
 /// Signs the drill challenge shown on `page` and submits the signature through the form on `form_page`.
 async fn answer_drill(
@@ -14,11 +17,19 @@ async fn answer_drill(
     (page, form_page): (&TestResponse, &TestResponse),
     share: &str,
 ) -> TestResponse {
-    let data = |name| page.attribute("[data-stage=drill]", name).expect("the page of a drill");
+    let data = |name| page.attribute("[data-drill]", name).expect("the page of a drill");
     let key = DrillKey::from_share(&share.parse::<Share>().expect("a share"));
-    let signature = key.sign(&data("data-id").parse().expect("an id"), &data("data-challenge"));
+    let signature = key.sign(&data("data-drill").parse().expect("an id"), &data("data-challenge"));
     let inputs = [("public_key", &*key.public_key()), ("signature", &*signature)];
     browser.post(form_page, &format!("{}/answers", form_page.path), &inputs).await
+}
+
+async fn create_drill(client: &mut Browser, shares: &[String]) -> TestResponse {
+    let shares: Vec<Share> = shares.iter().map(|share| share.parse().expect("a share")).collect();
+    let keys: Vec<_> = shares.iter().map(|share| DrillKey::from_share(share).public_key()).collect();
+    client
+        .api_post("/quorum/drills", json!({ "prefix": shares[0].group.prefix(), "threshold": 2, "custodians": keys }))
+        .await
 }
 
 fn custodian_statuses(page: &TestResponse) -> Vec<String> {
@@ -65,8 +76,53 @@ on_each_store! {
         client.api_post(&format!("/quorum/drills/{id}/answers"), forged).await.problem(401, "wrong");
         client.api_post(&format!("/quorum/drills/{id}/restart"), json!({})).await.expect(200);
         app.advance(401 * 86_400);
+        client.api_get(&format!("/quorum/drills/{id}")).await.expect(200);
+        let page = ada.get(&drill_page.path).await;
+        ada.submit(&page, &format!("{}/delete", page.path), &[]).await.page(410, "This page was deleted");
         client.api_get(&format!("/quorum/drills/{id}")).await.problem(404, "no-drill");
         ada.get(&drill_page.path).await.page(404, "Drill not found");
+    }
+
+    async fn replacing_the_shares_ends_their_drills_and_requests_in_the_api(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut client = app.browser();
+        let shares = deal(&mut client, ("2", "3")).await;
+        let drill = create_drill(&mut client, &shares).await.expect(200);
+        let drill_path = format!("/quorum/drills/{}", drill["id"].as_str().expect("an id"));
+        let session = client.api_post("/quorum/sessions", json!({ "first_share": shares[2] })).await.expect(200);
+        let session_path = format!("/quorum/sessions/{}", session["id"].as_str().expect("an id"));
+
+        replace(&app, &shares[0], &shares[1]).await;
+
+        for path in [&drill_path, &session_path] {
+            client.api_get(path).await.problem(409, "shares-replaced");
+        }
+        client.api_post(&format!("{drill_path}/restart"), json!({})).await.problem(409, "shares-replaced");
+        let key = DrillKey::from_share(&shares[2].parse().expect("a share"));
+        let id = drill["id"].as_str().and_then(|id| id.parse().ok()).expect("an id");
+        let signature = key.sign(&id, drill["challenge"].as_str().expect("a challenge"));
+        let answer = json!({ "public_key": key.public_key(), "signature": signature });
+        client.api_post(&format!("{drill_path}/answers"), answer).await.problem(409, "shares-replaced");
+        create_drill(&mut client, &shares).await.problem(409, "shares-replaced");
+
+        assert_eq!(client.api_delete(&drill_path).await.status, 204);
+        assert_eq!(client.api(Method::DELETE, &session_path, json!({ "private": session["private"] })).await.status, 204);
+    }
+
+    async fn deleting_a_drill_makes_room_in_a_full_quota(backend: Backend) {
+        let app = TestApp::with(backend, &[("POSTERN_QUORUM_MAX_BYTES", "500")]).await;
+        let mut client = app.browser();
+        let shares = deal(&mut client, ("2", "2")).await;
+        let drill = create_drill(&mut client, &shares).await.expect(200);
+        for _ in 0..10 {
+            create_drill(&mut client, &shares).await.problem(507, "quorum-full");
+        }
+
+        client.api_delete(&format!("/quorum/drills/{}", drill["id"].as_str().expect("an id"))).await;
+        app.advance(60);
+
+        create_drill(&mut client, &shares).await.expect(200);
+        create_drill(&mut client, &shares).await.problem(507, "quorum-full");
     }
 
     async fn drill_creation_is_validated_and_rate_limited_per_network(backend: Backend) {
@@ -88,9 +144,24 @@ on_each_store! {
             assert!(rejected["detail"].as_str().expect("a string").contains(message), "{rejected}");
         }
 
-        for _ in 0..5 {
+        for _ in 0..10 {
             client.api_post("/quorum/drills", body("K7QV3MZP", 2, &[key, key])).await.expect(200);
         }
         client.api_post("/quorum/drills", body("K7QV3MZP", 2, &[key, key])).await.problem(429, "too-many-requests");
     }
+}
+
+/// A custodian can build a second set of shares that has the same prefix as the real set, and contains their own share.
+/// The drill here has one share in common with such a set.
+#[tokio::test]
+async fn custodian_cannot_end_a_drill_by_replacing_a_set_of_their_own() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut client = app.browser();
+    let shares = deal(&mut client, ("2", "2")).await;
+    let own_set = deal(&mut client, ("2", "2")).await;
+    let drill = create_drill(&mut client, &[own_set[0].clone(), shares[1].clone()]).await.expect(200);
+
+    replace(&app, &own_set[0], &own_set[1]).await;
+
+    client.api_get(&format!("/quorum/drills/{}", drill["id"].as_str().expect("an id"))).await.expect(200);
 }

@@ -76,11 +76,12 @@ on_each_store! {
         joined.page(200, "Waiting for 1 more approval");
         assert_eq!(joined.flash_message().as_deref(), Some("You approved this request. You can close this page."));
         assert_eq!(approval_status(&joined), "2 of 3 approvals");
-        assert_eq!(byron.get(&path).await.flash_message(), None, "shown once");
+        assert!(!byron.get(&path).await.has_form(&format!("{path}/shares")), "he is not asked again");
         assert!(digits(&ada.get(&path).await).is_empty(), "two are too few");
 
         let tek = custodian_page.texts("#tek").concat();
-        let queued = approve(&mut charles, &path, &age_encrypt(&shares[2], &tek)).await;
+        let inputs = [("encrypted_share", &*age_encrypt(&shares[2], &tek))];
+        let queued = charles.submit(&custodian_page, &format!("{path}/shares"), &inputs).await;
         assert!(queued.flash_message().expect("a message").contains("Your encrypted share was received."), "{queued:?}");
         assert_eq!(people(&queued)[2], "Someone who isn’t signed in Sent an encrypted share just now, which hasn’t been checked yet");
 
@@ -180,7 +181,7 @@ on_each_store! {
             (shares[0].as_str(), "Share 1 has already been used for this request."),
             (&others[1], "This share belongs to a different secret."),
             (&shares[1].replace("$2$", "$3$"), "This share contains a mistake."),
-            ("-----BEGIN AGE ENCRYPTED FILE-----", "This encrypted share can’t be read."),
+            ("-----BEGIN AGE ENCRYPTED FILE-----", "This share is still encrypted."),
         ] {
             let rejected = approve(&mut byron, &path, share).await;
             rejected.page(422, "Approve this request?");
@@ -189,7 +190,10 @@ on_each_store! {
         }
 
         let tek = byron.get(&path).await.texts("#tek").concat();
-        approve(&mut byron, &path, &age_encrypt(&others[0], &tek)).await;
+        let form = format!("{path}/shares");
+        let cut = byron.post_form(&form, &[("encrypted_share", "-----BEGIN AGE ENCRYPTED FILE-----")]).await;
+        assert!(cut.flash_message().expect("a message").starts_with("This encrypted share can’t be read."));
+        byron.post_form(&form, &[("encrypted_share", &age_encrypt(&others[0], &tek))]).await;
         let page = ada.get(&path).await;
         assert!(people(&page)[1].ends_with("Sent a share that was rejected. This share belongs to a different secret."));
 
@@ -216,11 +220,11 @@ on_each_store! {
         assert_eq!(next().await, Some(format!("event: progress\ndata: {progress}\n\n")));
 
         approve(&mut app.browser(), &path, &shares[1]).await;
-        let expected = "event: progress\ndata: {\"provided\":2,\"waiting\":0,\"approved\":1,\"responses\":2,\"complete\":false}\n\n";
+        let expected = "event: progress\ndata: {\"provided\":2,\"waiting\":0,\"approved\":1,\"failed\":false,\"responses\":2,\"complete\":false}\n\n";
         assert_eq!(next().await.as_deref(), Some(expected));
 
         let page = ada.get(&path).await;
-        assert_eq!(next().await, Some(expected.replace("false", "true")));
+        assert_eq!(next().await, Some(expected.replace("false}", "true}")));
         ada.submit(&page, &format!("{path}/end"), &[]).await;
         assert_eq!(next().await.as_deref(), Some("event: over\ndata: over\n\n"));
         assert_eq!(next().await, None);
@@ -455,6 +459,47 @@ async fn visitor_signs_in_from_a_request_returns_to_it_and_is_named_when_they_de
     assert!(page.flash_message().expect("a message").starts_with("You declined this request."));
     assert!(page.has_form(&format!("{path}/shares")));
     assert_eq!(people(&ben.get(&path).await), ["You Made this request just now", &format!("{ADA} Declined just now")]);
+}
+
+#[tokio::test]
+async fn share_that_is_still_encrypted_for_its_owner_is_recognised() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = app.browser();
+    let shares = deal(&mut ada, ("2", "2")).await;
+    let (_, path) = request_code(&mut ada, &shares[0], "").await;
+    let for_age = age_encrypt(&shares[1], "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p");
+    let mut ben = app.browser();
+
+    for form in ["/quorum/ask", &format!("{path}/shares")] {
+        let refused = ben.post_form(form, &[("share", &for_age), ("lifetime", "600")]).await;
+        assert!(refused.flash_message().expect("a message").starts_with("This share is still encrypted."), "{form}");
+    }
+
+    // The API and the command send any encrypted share as `encrypted_share`.
+    let keys = [
+        "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXtykTA3EwMTg8f+0rmOkEbJ3HdKgCuLdWOf2wO5Vvi",
+        "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p",
+    ];
+    let split = serde_json::json!({ "secret_key": KEY, "shares": 2, "threshold": 2, "recipients": keys });
+    let files = &ben.api_post("/quorum/shares", split).await.expect(200)["shares"];
+    let route = format!("{}/shares", path.replace("/quorum", "/quorum/sessions"));
+    let for_ssh = ben.api_post(&route, serde_json::json!({ "encrypted_share": files[0] })).await;
+    assert!(for_ssh.problem(400, "not-a-share")["detail"].to_string().contains("decrypt it"));
+    assert_eq!(ben.api_post(&route, serde_json::json!({ "encrypted_share": files[1] })).await.status, 202);
+    assert!(people(&ada.get(&path).await)[1].ends_with("They have to decrypt it first."));
+}
+
+#[tokio::test]
+async fn tabs_from_a_spreadsheet_become_spaces_in_a_split_and_its_drill() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = app.browser();
+    let inputs = [("key", KEY), ("size", "2"), ("threshold", "2"), ("names", "Ada\tByron"), ("purpose", "Bank\tEU")];
+
+    let split = ada.post_form("/quorum/split", &inputs).await;
+    let drill = ada.submit(&split, "/quorum/drills", &[]).await;
+
+    assert_eq!(drill.texts("[aria-labelledby=answers-title] dt")[0], "Ada Byron");
+    assert_eq!(drill.texts(".lede strong"), ["Bank EU"]);
 }
 
 /// Anyone who knew the header of the shares could forge a share, and make requests that look genuine (see

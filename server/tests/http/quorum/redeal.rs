@@ -20,6 +20,16 @@ const KEYS: [&str; 2] = [
     "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p",
 ];
 
+/// Replaces the shares of a set that needs two approvals.
+pub async fn replace(app: &TestApp, first: &str, second: &str) {
+    let mut requester = app.browser();
+    let inputs = [("share", first), ("ages", &KEYS.join("\n")), ("threshold", "2"), ("lifetime", "600")];
+    let path = requester.post_form("/quorum/redeal", &inputs).await.location().expect("a request");
+    app.browser().post_form(&format!("{path}/shares"), &[("share", second)]).await;
+    requester.post_form(&format!("{path}/redeal"), &[]).await;
+    requester.get(&path).await.page(200, "The shares were replaced");
+}
+
 on_each_store! {
     async fn current_custodians_see_who_will_replace_them_before_they_approve(backend: Backend) {
         let app = TestApp::open(backend).await;
@@ -50,7 +60,7 @@ on_each_store! {
         let via_api = app.browser().api_post(&format!("/quorum/sessions/{id}/shares"), share).await;
         via_api.problem(409, "not-possible");
         let tek = custodian_page.texts("#tek").concat();
-        byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &age_encrypt(&shares[1], &tek))]).await;
+        byron.submit(&custodian_page, &format!("{path}/shares"), &[("encrypted_share", &age_encrypt(&shares[1], &tek))]).await;
 
         let ready = ada.get(&path).await;
         let replaced = ada.submit(&ready, &replace, &[]).await;
@@ -83,7 +93,11 @@ on_each_store! {
         let error_page = ada.get(&request_page.path).await;
         assert!(error_page.flash_message().expect("a message").starts_with("No code could be created."));
         let path = request_page.path;
-        assert!(byron.get(&path).await.has_form(&format!("{path}/shares")), "a genuine share can still be sent");
+        let senders_page = byron.get(&path).await;
+        senders_page.page(200, "Waiting for 1 more approval");
+        assert!(senders_page.text().contains("At least one of the shares isn’t genuine"));
+        let link = senders_page.attribute(".remarks a", "href").expect("a link");
+        assert!(byron.get(&link).await.has_form(&format!("{path}/shares")), "a genuine share can still be sent");
     }
 }
 

@@ -104,7 +104,9 @@ fn three_of_five_custodians_generate_a_code_across_two_instances() {
             assert!(status.contains("0 of 5 custodians"), "{status}");
             let other_shares = include_str!("../../../../app/tests/mfa/quorum/shares.json");
             let failure = dealer.json_error(&format!("drill answer {drill}"), other_shares);
-            assert_eq!(failure["error"], "this share belongs to another secret, so it cannot answer this drill");
+            assert_eq!(failure["error"], "This share belongs to another set of shares.");
+            assert_eq!(dealer.json(&format!("drill delete {drill}"), "")["status"], "deleted");
+            assert_eq!(dealer.json_error(&format!("drill status {drill}"), "")["type"], "urn:postern:no-drill");
         }
         let private = format!("private{mode_flags}").replace(' ', "");
         let session = custodians[4].json(&format!("ask --share-file share --ttl 600 --private-file {private}"), "");

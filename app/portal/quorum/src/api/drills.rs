@@ -1,16 +1,19 @@
 //! The routes of drills, in which custodians prove that they still have their shares.
 
-use postern_core::model::{DrillId, Network, Timestamp};
+use postern_core::model::{DrillId, Network, QuorumId, Timestamp};
 use postern_web::api::prelude::*;
 
 use super::body::JsonOrForm;
-use super::problems::{NewQuorumDrill, QuorumDrillChange, QuorumDrillRoute, SignatureInput};
+use super::problems::{CurrentShares, NewQuorumDrill, QuorumDrillChange, QuorumDrillRoute, SignatureInput};
 use crate::drill::{Drill, DrillCustodian};
 use crate::error::QuorumRefusal;
-use crate::service::Quorum;
+use crate::service::{DrillAnswer, DrillRequest, Quorum};
 
 pub(super) fn routes() -> ApiRouter<Quorum> {
-    routes!(create_drill).merge(routes!(get_drill)).merge(routes!(restart_drill)).merge(routes!(answer_drill))
+    routes!(create_drill)
+        .merge(routes!(get_drill, delete_drill))
+        .merge(routes!(restart_drill))
+        .merge(routes!(answer_drill))
 }
 
 /// A request to set up drills, in which custodians prove that they still have their shares. Contains no secrets.
@@ -19,6 +22,9 @@ struct CreateDrill {
     /// The prefix of the shares: the 8 characters with which every share of this secret starts.
     #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
     prefix: String,
+    /// What the TOTP secret is for: one line of up to 60 characters. The drill's page shows it.
+    #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,60}$", example = "Domain registrar")]
+    purpose: Option<String>,
     /// How many shares are needed to create a TOTP code: at least 2, and at most the number of custodians.
     #[serde(deserialize_with = "required_integer")]
     #[schema(minimum = 2, maximum = 255, example = 2)]
@@ -99,8 +105,8 @@ fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
 /// Set up drills for a group
 ///
 /// In a drill, the custodians of a secret prove that they still have their shares, without revealing them. This request
-/// stores the custodians' names and public keys, and starts the first drill. Postern deletes this data if nobody starts
-/// or answers a drill for 400 days. Each IP network can set up drills for 10 groups a day.
+/// stores the custodians' names and public keys, and starts the first drill. Postern keeps this data until you delete
+/// it. Each IP network can set up drills for 10 groups a day.
 #[utoipa::path(
     post,
     path = "/drills",
@@ -119,10 +125,11 @@ async fn create_drill(
     State(quorum): State<Quorum>,
     Extension(network): Extension<Network>,
     creator: Creator,
-    JsonOrForm(CreateDrill { prefix, threshold, custodians }): JsonOrForm<CreateDrill>,
+    JsonOrForm(CreateDrill { prefix, purpose, threshold, custodians }): JsonOrForm<CreateDrill>,
 ) -> ApiResult<Json<QuorumDrill>> {
     creator.check(quorum.backend.settings.features.quorum).await?;
-    let (id, drill) = quorum.create_drill(network, prefix, threshold, &custodians).await?;
+    let request = DrillRequest { prefix, purpose: &purpose.unwrap_or_default(), threshold, custodians: &custodians };
+    let (id, drill) = quorum.create_drill(network, request).await?;
     Ok(drill_response(&id, drill))
 }
 
@@ -135,17 +142,43 @@ async fn create_drill(
     operation_id = "showDrill",
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
-    responses((status = OK, description = "The drill.", body = QuorumDrill), ErrorResponses<(ApiRoute, QuorumDrillRoute)>),
+    responses(
+        (status = OK, description = "The drill.", body = QuorumDrill),
+        ErrorResponses<(ApiRoute, QuorumDrillRoute, CurrentShares)>,
+    ),
 )]
 async fn get_drill(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiResult<Json<QuorumDrill>> {
     let id = drill_id(&id)?;
     Ok(drill_response(&id, quorum.drill(&id).await?))
 }
 
+/// Delete a group's drills
+///
+/// Deletes the custodians' names, public keys and answers. To set up drills again, you need all the public keys.
+#[utoipa::path(
+    delete,
+    path = "/drills/{id}",
+    operation_id = "deleteDrill",
+    security(()),
+    params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    responses(
+        (status = NO_CONTENT, description = "The drill was deleted."),
+        ErrorResponses<(ApiRoute, StateChange, QuorumDrillRoute, QuorumDrillChange)>,
+    ),
+)]
+async fn delete_drill(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    Path(id): Path<String>,
+) -> ApiResult<StatusCode> {
+    quorum.delete_drill(&drill_id(&id)?, network).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
 /// Start another drill
 ///
 /// Issues a new challenge, which each custodian signs to prove that they still have their share. In 10 minutes, each IP
-/// network can send at most 120 requests that start or answer drills.
+/// network can send at most 120 requests that set up, start, answer or delete drills.
 #[utoipa::path(
     post,
     path = "/drills/{id}/restart",
@@ -154,7 +187,7 @@ async fn get_drill(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiR
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The new drill.", body = QuorumDrill),
-        ErrorResponses<(ApiRoute, StateChange, QuorumDrillRoute, QuorumDrillChange)>,
+        ErrorResponses<(ApiRoute, StateChange, QuorumDrillRoute, QuorumDrillChange, CurrentShares)>,
     ),
 )]
 async fn restart_drill(
@@ -166,7 +199,7 @@ async fn restart_drill(
     Ok(drill_response(&id, quorum.restart_drill(&id, network).await?))
 }
 
-/// A custodian's response to a drill challenge. Both fields are unpadded base64url.
+/// A custodian's response to a drill challenge. All fields are unpadded base64url.
 #[derive(Deserialize, ToSchema)]
 struct AnswerDrill {
     /// The custodian's Ed25519 public key.
@@ -180,6 +213,10 @@ struct AnswerDrill {
     /// filled in.
     #[schema(example = "kqL1Y0nJ7cZ0fVbq3m9sP1uXw5tR8eA2dG6hK4jN0oMiUyTrEwQlZxCvBnHgFdSaPoIuYtReWqLkJhGfDsAmNg")]
     signature: String,
+    /// The first 16 bytes of the commitment in the share's header. With them, Postern can tell a share that was
+    /// replaced from a share of another secret.
+    #[schema(value_type = Option<String>, pattern = "^[A-Za-z0-9_-]{21}[AQgw]$", example = "-LhjMkB6FiOzRUgWqrbyRw")]
+    share_set: Option<QuorumId>,
 }
 
 /// Answer a drill
@@ -199,17 +236,18 @@ struct AnswerDrill {
     ),
     responses(
         (status = OK, description = "The state of the drill, now that this answer is recorded.", body = QuorumDrill),
-        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumDrillRoute, QuorumDrillChange, SignatureInput)>,
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumDrillRoute, QuorumDrillChange, CurrentShares, SignatureInput)>,
     ),
 )]
 async fn answer_drill(
     State(quorum): State<Quorum>,
     Extension(network): Extension<Network>,
     Path(id): Path<String>,
-    JsonOrForm(AnswerDrill { public_key, signature }): JsonOrForm<AnswerDrill>,
+    JsonOrForm(AnswerDrill { public_key, signature, share_set }): JsonOrForm<AnswerDrill>,
 ) -> ApiResult<Json<QuorumDrill>> {
     let id = drill_id(&id)?;
-    Ok(drill_response(&id, quorum.answer_drill(&id, network, &public_key, &signature).await?))
+    let answer = DrillAnswer { public_key: &public_key, signature: &signature, set: share_set };
+    Ok(drill_response(&id, quorum.answer_drill(&id, network, answer).await?))
 }
 
 /// Parses the id of a drill. A malformed id gets the same response as an unknown one.

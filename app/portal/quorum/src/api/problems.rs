@@ -10,18 +10,24 @@ problem_kinds! {
         "The secret is neither a base32 key nor an `otpauth://totp/` link that can be split. `detail` gives the \
          reason.";
     NOT_A_RECIPIENT: BAD_REQUEST "not-a-recipient" "Invalid age key"
-        "A recipient is not an age X25519 public key, or the number of recipients differs from the number of shares.";
+        "A recipient is not an age X25519 public key or is listed twice, or the number of recipients differs from the \
+         number of shares.";
     NOT_A_SHARE: BAD_REQUEST "not-a-share" "Invalid share"
-        "The share is malformed or damaged, or the encrypted share is not an armored age file. `detail` gives the \
-         reason.";
+        "The share is malformed, damaged or still encrypted for its custodian, or the encrypted share is not an \
+         armored age file. `detail` gives the reason.";
+    REQUESTER_SIGNED_OUT: FORBIDDEN "requester-signed-out" "Requester has signed out"
+        "The quorum session was started by a signed-in account, which has signed out since.";
+    QUORUM_FULL: INSUFFICIENT_STORAGE "quorum-full" "Storage quota exceeded"
+        "The storage for all drills and new shares is full.";
     NO_QUORUM_SESSION: NOT_FOUND "no-quorum-session" "Quorum session not found"
         "There is no quorum session with this id.";
-    NO_DRILL: NOT_FOUND "no-drill" "Drill not found" "There is no drill with this id, or nobody used it for 400 days.";
+    NO_DRILL: NOT_FOUND "no-drill" "Drill not found" "There is no drill with this id.";
     OTHER_GROUP: CONFLICT "other-group" "Share of another group"
         "This share and the session's first share belong to different groups of custodians.";
     DUPLICATE_SHARE: CONFLICT "share-twice" "Duplicate share" "A share with this number was already submitted.";
     SHARES_REPLACED: CONFLICT "shares-replaced" "Shares were replaced"
-        "The custodians of this group have agreed to new shares. The old ones are no longer accepted.";
+        "The custodians of this group have agreed to new shares. The old ones are no longer accepted, and their \
+         sessions and drills have ended.";
     TOO_MANY_ENCRYPTED_SHARES: CONFLICT "waiting-full" "Too many encrypted shares"
         "Too many encrypted shares are waiting to be checked, either in this session or from your network. Unencrypted \
          shares are still accepted.";
@@ -40,12 +46,13 @@ problem_kinds! {
 refusal_sets! {
     QuorumDeal: ACCOUNT_REQUIRED, NOT_A_SECRET, NOT_A_RECIPIENT, BAD_SETTING, TOO_MANY_REQUESTS, BUSY;
     QuorumRequest: ACCOUNT_REQUIRED, NOT_A_SHARE, BAD_SETTING, SHARE_PARAMETER_MISMATCH, SHARES_REPLACED, TOO_MANY_REQUESTS;
-    NewQuorumDrill: ACCOUNT_REQUIRED, BAD_SETTING, TOO_MANY_REQUESTS;
+    NewQuorumDrill: ACCOUNT_REQUIRED, BAD_SETTING, SHARES_REPLACED, QUORUM_FULL, TOO_MANY_REQUESTS;
     QuorumDrillRoute: NO_DRILL;
     QuorumDrillChange: TOO_MANY_REQUESTS;
+    CurrentShares: SHARES_REPLACED;
     SignatureInput: WRONG;
     QuorumRoute: NO_QUORUM_SESSION, QUORUM_SESSION_ENDED;
     QuorumJoin: NOT_A_SHARE, OTHER_GROUP, SHARES_REPLACED, DUPLICATE_SHARE, FORGED, TOO_MANY_ENCRYPTED_SHARES, NOT_POSSIBLE, TOO_MANY_REQUESTS;
     PrivateKeyAuth: WRONG, TOO_MANY_REFUSALS;
-    QuorumResult: INCOMPLETE, FORGED, SHARES_REPLACED, NOT_POSSIBLE, TOO_MANY_REQUESTS, BUSY;
+    QuorumResult: REQUESTER_SIGNED_OUT, INCOMPLETE, FORGED, SHARES_REPLACED, NOT_POSSIBLE, TOO_MANY_REQUESTS, BUSY;
 }

@@ -4,7 +4,7 @@ use postern_core::model::{Network, QuorumId, Secret};
 use postern_web::api::prelude::*;
 
 use super::body::JsonOrForm;
-use super::problems::{PrivateKeyAuth, QuorumJoin, QuorumRequest, QuorumResult, QuorumRoute};
+use super::problems::{CurrentShares, PrivateKeyAuth, QuorumJoin, QuorumRequest, QuorumResult, QuorumRoute};
 use crate::error::QuorumRefusal;
 use crate::participant::Participant;
 use crate::service::{Code, Quorum, QuorumSessionRequest, ShareStatus, SubmittedShare};
@@ -128,7 +128,8 @@ async fn start_session(
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct QuorumProgress {
     /// Whether enough shares have been submitted to create a TOTP code. Encrypted shares are not counted yet: the
-    /// server can decrypt them only when the requester next asks for a code.
+    /// server can decrypt them only when the requester next asks for a code. If that attempt fails because a share is
+    /// forged, this is false until another share arrives.
     pub complete: bool,
     /// The 8 characters that every share of this secret starts with.
     #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
@@ -156,7 +157,7 @@ pub struct QuorumProgress {
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The state of the quorum session.", body = QuorumProgress),
-        ErrorResponses<(ApiRoute, QuorumRoute)>,
+        ErrorResponses<(ApiRoute, QuorumRoute, CurrentShares)>,
     ),
 )]
 async fn get_session(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiResult<Json<QuorumProgress>> {

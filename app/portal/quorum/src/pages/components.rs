@@ -1,9 +1,11 @@
 //! Components that several quorum pages share.
 
 use http::StatusCode;
+use postern_core::model::{DrillId, QuorumId};
 use postern_web::ui::prelude::*;
 
 use crate::error::QuorumRefusal;
+use crate::paths;
 
 /// The portal's origin and the current time, for display on the quorum pages.
 #[derive(Clone)]
@@ -141,35 +143,61 @@ pub enum Missing {
     /// The session never existed, or ended more than a day ago.
     UnknownSession,
     UnknownDrill,
+    /// This browser has just deleted a drill, or the last of a replacement's new shares.
+    Deleted,
+    /// The shares of the request were replaced.
+    ReplacedRequest,
+    /// The shares that the drill checks were replaced.
+    ReplacedDrill(DrillId),
+    /// The new shares that the request had created were replaced in turn.
+    ReplacedShares(QuorumId),
 }
 
 impl Missing {
     pub fn session(refusal: &QuorumRefusal) -> Self {
-        if *refusal == QuorumRefusal::SessionEnded { Self::Expired } else { Self::UnknownSession }
+        match refusal {
+            QuorumRefusal::SessionEnded => Self::Expired,
+            QuorumRefusal::Retired => Self::ReplacedRequest,
+            _ => Self::UnknownSession,
+        }
     }
 
     pub const fn status(self) -> StatusCode {
-        if matches!(self, Self::Expired | Self::Ended) { StatusCode::GONE } else { StatusCode::NOT_FOUND }
+        if matches!(self, Self::UnknownSession | Self::UnknownDrill) { StatusCode::NOT_FOUND } else { StatusCode::GONE }
+    }
+
+    pub fn message(self) -> Message {
+        match self {
+            Self::Expired => message!("quorum-expired"),
+            Self::Ended => message!("quorum-ended"),
+            Self::UnknownSession => message!("quorum-unknown"),
+            Self::UnknownDrill => message!("quorum-no-drill"),
+            Self::Deleted => message!("quorum-deleted"),
+            Self::ReplacedRequest => Message::new(t!("quorum-outdated"), t!("quorum-outdated", "request")),
+            Self::ReplacedDrill(_) => Message::new(t!("quorum-outdated"), t!("quorum-outdated", "drill")),
+            Self::ReplacedShares(_) => Message::new(t!("quorum-outdated"), t!("quorum-outdated", "shares")),
+        }
     }
 
     pub fn reply(self) -> Reply {
-        Reply::page(t!("quorum-ended-title"), &[], view! { <MissingPage missing=self /> }).status(self.status())
+        Reply::page(self.message().title, &[], view! { <MissingPage missing=self /> }).status(self.status())
     }
 }
 
 #[component]
 pub fn MissingPage(missing: Missing) -> impl IntoView {
-    let Message { title, text } = match missing {
-        Missing::Expired => message!("quorum-expired"),
-        Missing::Ended => message!("quorum-ended"),
-        Missing::UnknownSession => message!("quorum-unknown"),
-        Missing::UnknownDrill => message!("quorum-no-drill"),
+    let Message { title, text } = missing.message();
+    let delete = match missing {
+        Missing::ReplacedDrill(id) => Some((paths::delete_drill(id), t!("quorum-delete-drill"))),
+        Missing::ReplacedShares(id) => Some((paths::remove_new_share(id), t!("quorum-outdated", "delete"))),
+        _ => None,
     };
     view! {
         <CardPage>
             <Emblem icon=IconName::Clock />
             <Heading title lede=text />
             <ButtonLink label=t!("quorum-to-quorum") href=Page::QUORUM.path() />
+            {delete.map(|(action, label)| view! { <ButtonForm once=true action label kind=Kind::Outlined /> })}
         </CardPage>
     }
 }

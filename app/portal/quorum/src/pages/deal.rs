@@ -11,7 +11,7 @@ use super::components::{SCAN_SCRIPT, ScanButton, ScriptFailures, SiteInfo};
 use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
 use super::holder::VaultAccess;
 use super::shares::{Handout, SharesView};
-use crate::deal::{Deal, display_purpose};
+use crate::deal::{Deal, display_purpose, without_tabs};
 use crate::error::QuorumRefusal;
 use crate::paths;
 use crate::service::Quorum;
@@ -69,13 +69,15 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
     };
 
     let secret = form.key.text().to_owned().into();
-    let purpose = form.purpose.text();
-    let deal = Deal { secret, size, threshold, recipients: parse_lines(&form.ages), purpose: purpose.to_owned() };
+    let purpose = without_tabs(form.purpose.text());
+    let deal = Deal { secret, size, threshold, recipients: parse_lines(&form.ages), purpose: purpose.clone() };
     let requester = current_participant().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {
         Ok(share_set) => {
             let vault = VaultAccess::load().await?;
-            SharesView::new(share_set, threshold, names, None).with_purpose(display_purpose(purpose)).reply(vault)
+            SharesView::new(share_set, threshold, names, None)
+                .with_purpose(display_purpose(&purpose))
+                .reply(vault, None)
         }
         Err(error) => reply(&quorum, form, Some(FormError::from_use_case(error)?), None).await?,
     })

@@ -3,21 +3,25 @@
 
 use axum::extract::Path;
 use http::StatusCode;
-use postern_core::engine::{self, none_if_refused};
+use postern_core::engine;
 use postern_core::model::DrillId;
 use postern_web::session::Creator;
 use postern_web::ui::page_cookie::public_flash;
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use super::components::{InviteLink, Missing, SCAN_SCRIPT, ScanButton, ScriptFailures, SiteInfo, custodian_name};
+use super::components::{
+    InviteLink, Missing, SCAN_SCRIPT, ScriptFailures, SiteInfo, account_name, custodian_name, emphasised,
+};
 use super::form::{FormError, client_network, parse_lines, parse_number, path_id};
+use super::holder::{SEND_SCRIPT, SendLabels, ShareControls, ShareSwitches, VaultAccess};
 use crate::drill::{Drill, DrillCustodian};
 use crate::error::{QuorumRefusal, UseCaseError};
-use crate::service::Quorum;
+use crate::paths;
+use crate::service::{DrillAnswer, DrillRequest, Quorum};
 use crate::share::ShareError;
 
-const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js", SCAN_SCRIPT];
+const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js", SCAN_SCRIPT, SEND_SCRIPT];
 
 pub fn routes() -> Router<Quorum> {
     Router::new()
@@ -25,11 +29,13 @@ pub fn routes() -> Router<Quorum> {
         .merge(sessionless_form::<CreateDrill>().below_page())
         .merge(sessionless_form::<RestartDrill>())
         .merge(sessionless_form::<AnswerDrill>().below_page())
+        .merge(sessionless_form::<DeleteDrill>().below_page())
 }
 
 #[derive(Serialize, Deserialize)]
 enum DrillOutcome {
     Answered,
+    Deleted,
 }
 
 fn path(id: DrillId) -> String {
@@ -42,7 +48,7 @@ async fn load_page(State(quorum): State<Quorum>, Path(id): Path<String>) -> UiRe
 }
 
 #[server(prefix = "/quorum", endpoint = "drills", protocol = HtmlForm<Quorum>)]
-pub async fn create_drill(prefix: Text, threshold: Text, custodians: Text) -> UiResult {
+pub async fn create_drill(prefix: Text, purpose: Text, threshold: Text, custodians: Text) -> UiResult {
     let quorum = CreateDrill::state();
     let network = client_network().await?;
     // Check here whether the visitor needs an account, so that the response can explain a refusal. The configuration
@@ -54,8 +60,13 @@ pub async fn create_drill(prefix: Text, threshold: Text, custodians: Text) -> Ui
         result => result?,
     }
 
-    match quorum.create_drill(network, prefix.text().into(), parse_number(&threshold), &parse_lines(&custodians)).await
-    {
+    let request = DrillRequest {
+        prefix: prefix.text().into(),
+        purpose: purpose.text(),
+        threshold: parse_number(&threshold),
+        custodians: &parse_lines(&custodians),
+    };
+    match quorum.create_drill(network, request).await {
         Ok((id, _)) => Ok(Reply::redirect_to(&path(id))),
         Err(error) => {
             let FormError { note, status, .. } = FormError::from_use_case(error)?;
@@ -80,12 +91,25 @@ async fn restart_drill() -> UiResult {
 }
 
 #[server(prefix = "/quorum", endpoint = "drills/{id}/answers", protocol = HtmlForm<Quorum>)]
-async fn answer_drill(public_key: Text, signature: SecretText) -> UiResult {
+async fn answer_drill(public_key: Text, signature: SecretText, share_set: Text) -> UiResult {
     let quorum = AnswerDrill::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
-    match quorum.answer_drill(&id, network, public_key.text(), signature.text()).await {
+    let answer =
+        DrillAnswer { public_key: public_key.text(), signature: signature.text(), set: share_set.text().parse().ok() };
+    match quorum.answer_drill(&id, network, answer).await {
         Ok(_) => Ok(Reply::public_flash(DrillOutcome::Answered, &path(id))),
+        Err(error) => reply(&quorum, id, Some(error)).await,
+    }
+}
+
+#[server(prefix = "/quorum", endpoint = "drills/{id}/delete", protocol = HtmlForm<Quorum>)]
+async fn delete_drill() -> UiResult {
+    let quorum = DeleteDrill::state();
+    let network = client_network().await?;
+    let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
+    match quorum.delete_drill(&id, network).await {
+        Ok(()) => Ok(Reply::public_flash(DrillOutcome::Deleted, &path(id))),
         Err(error) => reply(&quorum, id, Some(error)).await,
     }
 }
@@ -93,23 +117,39 @@ async fn answer_drill(public_key: Text, signature: SecretText) -> UiResult {
 async fn reply(quorum: &Quorum, id: DrillId, error: Option<UseCaseError>) -> UiResult {
     let (note, status) =
         error.map(FormError::from_use_case).transpose()?.map(|error| (error.note, error.status)).unzip();
-    let note = note
-        .or(public_flash().map(|DrillOutcome::Answered| NoteView::done(Message::title_only(t!("quorum-drill-done")))));
-    let Some(drill) = none_if_refused(quorum.drill(&id).await)? else {
-        return Ok(Missing::UnknownDrill.reply());
+    let outcome = public_flash();
+    let drill = match quorum.drill(&id).await {
+        Ok(drill) => drill,
+        Err(error) => {
+            let missing = match (error.into_refusal()?, outcome) {
+                (QuorumRefusal::Retired, _) => Missing::ReplacedDrill(id),
+                (_, Some(DrillOutcome::Deleted)) => Missing::Deleted,
+                _ => Missing::UnknownDrill,
+            };
+            return Ok(missing.reply());
+        }
     };
-    let page = view! { <DrillPage id drill note site=SiteInfo::current() /> };
+    let note = note.or_else(|| outcome.map(|_| NoteView::done(Message::title_only(t!("quorum-drill-done")))));
+    let vault = VaultAccess::load().await?;
+    let page = view! { <DrillPage id drill note vault site=SiteInfo::current() /> };
     Ok(Reply::page(t!("quorum-drill-title"), SCRIPTS, page).status(status.unwrap_or_default()))
 }
 
 #[component]
-pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteInfo) -> impl IntoView {
-    let Drill { prefix, threshold, custodians, challenge, started_at } = drill;
+pub fn DrillPage(
+    id: DrillId,
+    drill: Drill,
+    note: Option<NoteView>,
+    vault: Option<VaultAccess>,
+    site: SiteInfo,
+) -> impl IntoView {
+    let Drill { prefix, purpose, threshold, custodians, challenge, started_at } = drill;
     let SiteInfo { origin, now } = site;
     let link = format!("{origin}{}", path(id));
     let command = format!("postern quorum drill answer {link} --share-file share.txt --portal {origin}");
 
-    let keys = custodians.iter().map(|custodian| custodian.public_key.as_str()).collect::<Vec<_>>().join(" ");
+    let lede = embed(&t!("quorum-drill-intro", purpose = SLOT), emphasised(account_name(&purpose, &prefix)));
+    let shown_prefix = prefix.clone();
     let answered = custodians.iter().filter(|custodian| custodian.has_answered).count();
     let size = custodians.len();
     let rows = (1..).zip(custodians).map(|(index, custodian)| view! { <AnswerRow index custodian now /> });
@@ -117,31 +157,15 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
 
     view! {
         <CardPage class="quorum-card">
-            <Heading title=t!("quorum-drill-heading") lede=t!("quorum-drill-intro") />
+            <Heading title=t!("quorum-drill-heading")>{lede}</Heading>
             <Note note />
             <Facts>
-                <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
+                <Fact name=t!("quorum-group")><code>{shown_prefix}</code></Fact>
                 <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
                 <Fact name=t!("quorum-drill-began")><RelativeTime at=started_at now=now /></Fact>
                 <Fact name=t!("quorum-drill-answered")>{t!("quorum-drill-count", answered = answered, size = size)}</Fact>
             </Facts>
-            <section data-stage="drill" class="stack" hidden=true data-id=id.to_string() data-challenge=challenge data-keys=keys>
-                <div class="says" data-says=""></div>
-                <TextArea
-                    label=t!("quorum-your-share")
-                    name="share"
-                    rows=4
-                    errors="share other-group"
-                    mono=true
-                >
-                    <ScanButton />
-                </TextArea>
-                <PostForm once=true action={action::<AnswerDrill>(id)}>
-                    <input type="hidden" name=field!(AnswerDrill.public_key) />
-                    <input type="hidden" name=field!(AnswerDrill.signature) />
-                    <Submit label=t!("quorum-answer-drill") />
-                </PostForm>
-            </section>
+            <AnswerForm id prefix challenge vault now />
             <Disclosure summary=t!("quorum-drill-command") open=true>
                 <p class="quiet">{t!("quorum-drill-command-text")}</p>
                 <pre class="key one-piece"><code>{command}</code></pre>
@@ -155,10 +179,48 @@ pub fn DrillPage(id: DrillId, drill: Drill, note: Option<NoteView>, site: SiteIn
                 <ButtonForm once=true action=path(id) label=t!("quorum-restart-drill") kind=Kind::Outlined />
                 <p class="footnote">{t!("quorum-restart-drill-text")}</p>
             </div>
-            <NoteTemplate when="share" note=FormError::new(&ShareError::Damaged.into(), now).note />
-            <NoteTemplate when="other-group" note=FormError::new(&QuorumRefusal::OtherGroup, now).note />
-            <ScriptFailures />
+            <Disclosure summary=t!("quorum-delete-drill")>
+                <p class="quiet">{t!("quorum-delete-drill", "text")}</p>
+                <ButtonForm once=true action=paths::delete_drill(id) label=t!("quorum-delete-drill", "confirm") kind=Kind::Danger />
+            </Disclosure>
         </CardPage>
+    }
+}
+
+/// Renders two forms. The first takes the share, and has the method `dialog`, with which a browser sends nothing. The
+/// script fills in the second with the signature.
+#[component]
+fn AnswerForm(
+    id: DrillId,
+    prefix: String,
+    challenge: String,
+    vault: Option<VaultAccess>,
+    now: Timestamp,
+) -> impl IntoView {
+    let labels = SendLabels {
+        from_field: t!("quorum-answer-drill"),
+        with_passkey: t!("quorum-answer-drill", "with-passkey"),
+        with_secret: t!("quorum-answer-drill", "with-secret"),
+    };
+    let errors =
+        [("empty", ShareError::Malformed), ("encrypted", ShareError::Encrypted), ("share", ShareError::Damaged)];
+    let notes =
+        errors.map(|(when, error)| view! { <NoteTemplate when note=FormError::new(&error.into(), now).note /> });
+
+    view! {
+        <div data-drill=id.to_string() data-challenge=challenge hidden=true>
+            <form method="dialog" class="stack">
+                <ShareControls labels share=SecretText::default() refused=false vault prefix />
+            </form>
+            <PostForm once=true action={action::<AnswerDrill>(id)}>
+                <input type="hidden" name=field!(AnswerDrill.public_key) />
+                <input type="hidden" name=field!(AnswerDrill.signature) />
+                <input type="hidden" name=field!(AnswerDrill.share_set) />
+            </PostForm>
+            {vault.map(|_| view! { <div class="remarks"><ShareSwitches /></div> })}
+            {notes.collect_view()}
+            {vault.is_none().then(|| view! { <ScriptFailures /> })}
+        </div>
     }
 }
 

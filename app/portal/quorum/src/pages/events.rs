@@ -59,7 +59,7 @@ async fn subscribe(
     Path(id): Path<String>,
 ) -> Response {
     let missing_page = |missing: Missing| {
-        let html = render_document(&site, "", t!("quorum-ended-title"), &[], || view! { <MissingPage missing /> });
+        let html = render_document(&site, "", missing.message().title, &[], || view! { <MissingPage missing /> });
         (missing.status(), Html(html)).into_response()
     };
 

@@ -11,7 +11,7 @@ use postern_identity::i18n::CountdownMessage;
 use postern_web::session::Creator;
 use postern_web::ui::prelude::*;
 
-use crate::deal::{MAX_NAME_CHARS, parse_label};
+use crate::deal::{MAX_NAME_CHARS, parse_label, without_tabs};
 use crate::error::{QuorumRefusal, UseCaseError};
 use crate::participant::Participant;
 use crate::share::ShareError;
@@ -45,7 +45,7 @@ pub fn parse_number(input: &Text) -> u64 {
 }
 
 pub fn parse_lines(input: &Text) -> Vec<String> {
-    input.text().trim_end().lines().map(|line| line.trim().to_owned()).collect()
+    without_tabs(input.text()).trim_end().lines().map(|line| line.trim().to_owned()).collect()
 }
 
 /// Parses one custodian name per line. Returns `None` if any name is invalid.
@@ -97,6 +97,10 @@ impl FormError {
                 let note = NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
                 return Self { note, field: None, status: StatusCode::TOO_MANY_REQUESTS };
             }
+            R::StorageFull => {
+                let note = NoteView::refused(message!("quorum-storage-full", contact = contact()));
+                return Self { note, field: None, status: StatusCode::INSUFFICIENT_STORAGE };
+            }
             R::InvalidSecret(error) => (Message::new(t!("quorum-secret-refused"), secret_error(error)), Some(Secret)),
             R::InvalidNumbers => (message!("quorum-invalid-numbers"), Some(Numbers)),
             R::TooManyShares { limit: max } => {
@@ -117,6 +121,9 @@ impl FormError {
             R::OtherGroup => (message!("quorum-other-group"), Some(Share)),
             R::NotEncrypted => (message!("quorum-not-encrypted"), Some(Share)),
             R::WrongSignature => (message!("quorum-wrong-signature"), Some(Share)),
+            R::UnknownShare => (message!("quorum-unknown-share"), Some(Share)),
+            R::TooLate => (message!("quorum-too-late"), None),
+            R::SignedOut => (message!("quorum-signed-out"), None),
             R::Retired => (message!("quorum-retired"), Some(Share)),
             R::ParameterMismatch { .. } => (message!("quorum-invalid-numbers"), None),
             R::InvalidDuration => (message!("quorum-invalid-duration"), None),
@@ -171,6 +178,7 @@ fn share_error(error: ShareError) -> Message {
         ShareError::Malformed => message!("quorum-share-form"),
         ShareError::Truncated => message!("quorum-share-cut"),
         ShareError::Index | ShareError::Damaged | ShareError::Inconsistent => message!("quorum-share-damaged"),
+        ShareError::Encrypted => message!("quorum-share-encrypted"),
         ShareError::Version => message!("quorum-share-version", contact = contact()),
     }
 }

@@ -20,6 +20,18 @@ use crate::paths;
 /// The script that lets [`ShareControls`] take a share from the custodian's vault.
 pub const SEND_SCRIPT: &str = "quorum/send-share.js";
 
+/// The query parameter `?with=share`. It shows the form for approving to the requester, or to somebody who has already
+/// approved.
+const ADD_SHARE: (&str, &str) = ("with", "share");
+
+pub fn add_share_url(id: QuorumId) -> String {
+    format!("{}?{}={}", paths::session(id), ADD_SHARE.0, ADD_SHARE.1)
+}
+
+pub fn is_adding_share() -> bool {
+    query(ADD_SHARE.0).as_deref() == Some(ADD_SHARE.1)
+}
+
 /// What Postern knows about the custodian who is viewing a page.
 #[derive(Clone, Default)]
 pub struct Holder {
@@ -104,6 +116,9 @@ pub fn ShareControls(
     /// If set, the script takes a share from the vault only if it has this [`Group::hash`](crate::share::Group::hash).
     #[prop(optional)]
     group_hash: Option<String>,
+    /// If set, the script takes a share from the vault only if it starts with this prefix.
+    #[prop(optional)]
+    prefix: Option<String>,
     /// Content to show between the share field and the submit button.
     #[prop(optional)]
     children: Option<Children>,
@@ -111,7 +126,7 @@ pub fn ShareControls(
     let SendLabels { from_field, with_passkey, with_secret } = labels;
     let from_vault = vault.map(|vault| {
         view! {
-            <section data-stage="vault" class="stack" hidden=true data-group-hash=group_hash>
+            <section data-stage="vault" class="stack" hidden=true data-group-hash=group_hash data-prefix=prefix>
                 <div class="says" data-says=""></div>
                 <button type="button" class="button filled" data-press="send-from-vault">
                     <Icon name=IconName::Key />
@@ -133,7 +148,7 @@ pub fn ShareControls(
     view! {
         <section data-stage="field" class="stack">
             <div class="says" data-says=""></div>
-            <TextArea label=t!("quorum-your-share") name="share" value=share.text() hint=t!("quorum-your-share-hint") refused mono=true>
+            <TextArea label=t!("quorum-your-share") name="share" value=share.text() hint=t!("quorum-your-share-hint") refused errors="empty encrypted share" mono=true>
                 <ScanButton />
             </TextArea>
             {children.map(|children| children())}

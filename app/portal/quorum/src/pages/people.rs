@@ -10,13 +10,14 @@ use super::form::FormError;
 use crate::error::QuorumRefusal;
 use crate::response::{Responder, Response, ResponseKind};
 use crate::service::Progress;
+use crate::share::ShareError;
 
 /// Who is viewing the list of people. The list marks the viewer's own row.
 pub enum Reader {
     /// The person who made the request, in the browser that has its private key.
     Requester,
-    /// Any other viewer, with their verified email address if they have one.
-    Other(Option<EmailAddress>),
+    /// Any other viewer.
+    Other(Responder),
 }
 
 /// Renders the list of people who have responded to a request. `events` is the URL of the request's event stream, to
@@ -26,10 +27,11 @@ pub fn People(progress: Progress, reader: Reader, events: String, now: Timestamp
     let threshold = usize::from(progress.threshold);
     let count = t!("quorum-approvals", provided = progress.provided.min(threshold), threshold = threshold);
     let is_requester = matches!(reader, Reader::Requester);
-    let own_address = match reader {
-        Reader::Requester => progress.requested_by.clone(),
-        Reader::Other(address) => address,
+    let own = match reader {
+        Reader::Requester => Responder { address: progress.requested_by.clone(), ..Responder::default() },
+        Reader::Other(responder) => responder,
     };
+    let own_address = own.address.clone();
 
     let rows = progress.responses.iter().map(|Response { responder, kind }| {
         let name = match kind {
@@ -42,7 +44,7 @@ pub fn People(progress: Progress, reader: Reader, events: String, now: Timestamp
     let rows = rows.collect_view();
 
     // The row for further people who declined has no names, so the reader may be one of them.
-    let may_be_own = |it: &Response| it.responder.address == own_address || it.kind == ResponseKind::OthersDeclined;
+    let may_be_own = |it: &Response| it.responder.is_same_person(&own) || it.kind == ResponseKind::OthersDeclined;
     let has_responded = progress.responses.iter().any(may_be_own);
     let is_expected = own_address.is_some() && !is_requester && !has_responded && !progress.is_complete();
     let own_row = is_expected.then(|| {
@@ -83,9 +85,10 @@ fn what_happened(kind: &ResponseKind, responder: &Responder, now: Timestamp) -> 
         ResponseKind::NotNeeded => t!("quorum-row-not-needed", ago = ago),
         ResponseKind::Displaced => t!("quorum-row-displaced"),
         ResponseKind::Declined | ResponseKind::OthersDeclined => t!("quorum-row-declined", ago = ago),
-        ResponseKind::Rejected(QuorumRefusal::InvalidShare(_) | QuorumRefusal::NotEncrypted) => {
-            t!("quorum-row-unreadable")
+        ResponseKind::Rejected(QuorumRefusal::NotEncrypted | QuorumRefusal::InvalidShare(ShareError::Encrypted)) => {
+            t!("quorum-row-other-key")
         }
+        ResponseKind::Rejected(QuorumRefusal::InvalidShare(_)) => t!("quorum-row-unreadable"),
         ResponseKind::Rejected(refusal) => {
             let (NoteText::Message(Message { title, .. }) | NoteText::CountdownMessage(CountdownMessage { title, .. })) =
                 FormError::new(refusal, now).note.text;

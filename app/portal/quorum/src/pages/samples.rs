@@ -35,7 +35,7 @@ const RATE_LIMITED: QuorumRefusal = QuorumRefusal::TooManyRequests { until: Time
 
 /// Adds each state of the quorum pages to `samples`, with fixture data for snapshot tests.
 pub fn samples(samples: &mut Samples) {
-    for add in [home, deals, requests, drills, sessions] {
+    for add in [home, deals, requests, drills, sessions, missing_pages] {
         add(samples);
     }
 }
@@ -94,14 +94,17 @@ fn deals(samples: &mut Samples) {
         samples.add(format!("quorum-{name}"), paths::SPLIT, page);
     }
 
-    for (name, text, expires_at) in
-        [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, Some(at()))]
+    for (name, text, stored_in) in
+        [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, ID.parse().ok())]
     {
-        let shares = vec![text.to_owned().into(); 3];
+        let mut shares = vec![text.to_owned().into(); 3];
+        if stored_in.is_some() {
+            shares[1] = Secret::default();
+        }
         let share_set = ShareSet { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
-        let view = SharesView::new(share_set, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
-        let view = if expires_at.is_none() { view.with_purpose("Domain registrar".into()) } else { view };
-        samples.add(name, paths::SPLIT, || view! { <SharesPage view vault=VAULT site=site() /> });
+        let view = SharesView::new(share_set, 2, vec!["Ada Lovelace".into(), "Byron".into()], stored_in);
+        let view = if stored_in.is_none() { view.with_purpose("Domain registrar".into()) } else { view };
+        samples.add(name, paths::SPLIT, || view! { <SharesPage view vault=VAULT note=None site=site() /> });
     }
 }
 
@@ -145,13 +148,14 @@ fn drills(samples: &mut Samples) {
     ] {
         let drill = Drill {
             prefix: "K7QV3MZP".to_owned(),
+            purpose: "Domain registrar".to_owned(),
             threshold: 2,
             custodians: custodians.clone(),
             challenge: "Zx0bTqj3Q4uYV5n2mJcE1g".to_owned(),
             started_at: Timestamp::from_secs(1_789_990_000),
         };
         let id = ID.parse().expect("valid id");
-        samples.add(format!("quorum-{name}"), "", || view! { <DrillPage id drill note site=site() /> });
+        samples.add(format!("quorum-{name}"), "", || view! { <DrillPage id drill note vault=VAULT site=site() /> });
     }
     samples.add("quorum-no-new-drill", "", || view! { <DrillRefusedPage note=error(RATE_LIMITED).note /> });
 }
@@ -161,7 +165,10 @@ fn progress(kinds: &[ResponseKind]) -> Progress {
     let names = [None, Some("ben"), Some("carmen"), None, Some("elin")].into_iter().cycle();
     let responses = std::iter::once(&ResponseKind::Requested).chain(kinds).zip(names).map(|(kind, name)| {
         let address = name.and_then(|name| format!("{name}@example.org").parse().ok());
-        Response { responder: Responder { address, at: Some(Timestamp::from_secs(1_789_999_520)) }, kind: kind.clone() }
+        Response {
+            responder: Responder { address, at: Some(Timestamp::from_secs(1_789_999_520)), ..Responder::default() },
+            kind: kind.clone(),
+        }
     });
     let count = |kind| kinds.iter().filter(|it| **it == kind).count();
 
@@ -173,6 +180,7 @@ fn progress(kinds: &[ResponseKind]) -> Progress {
         reason: "The domain has to be renewed today".to_owned(),
         provided: 1 + count(ResponseKind::Approved),
         is_reconstructed: kinds.contains(&ResponseKind::NotNeeded),
+        has_failed: kinds.contains(&ResponseKind::Displaced),
         waiting: count(ResponseKind::AwaitingDecryption),
         threshold: 3,
         size: 5,
@@ -189,7 +197,6 @@ fn sessions(samples: &mut Samples) {
     use ResponseKind::{Approved, AwaitingDecryption, Declined, Displaced, NotNeeded, OthersDeclined, Rejected};
     let custodian = |share: &str| Viewer::Custodian(share.into());
     let note = |refusal: QuorumRefusal| Some(error(refusal).note);
-    let joined = || Some(NoteView::done(message!("quorum-joined")));
     let code = Code { digits: "59040513".to_owned().into(), expires_in: 17, period: 60 };
     let rejected = [NotEncrypted, DuplicateShare(2), OtherGroup, ForgedShare(4)].map(Rejected);
     let redeal = |kinds: &[ResponseKind]| {
@@ -208,13 +215,16 @@ fn sessions(samples: &mut Samples) {
         ("agree-others-declined", progress(&[OthersDeclined]), None, custodian("")),
         ("trial-asked", progress(&[]), None, Viewer::RequesterWaiting),
         ("trial-agree", progress(&[]), None, custodian("")),
-        ("agree-joined", progress(&[Approved]), joined(), custodian("")),
+        ("agree-joined", progress(&[Approved]), None, Viewer::Answered(Approved)),
         ("agree-declined", progress(&[Declined]), Some(NoteView::info(message!("quorum-declined"))), custodian("")),
-        ("agree-waits", unexplained, Some(NoteView::done(message!("quorum-waits"))), custodian("")),
+        ("agree-waits", unexplained, None, Viewer::Answered(AwaitingDecryption)),
         ("agree-bad", progress(&[]), note(ShareError::Damaged.into()), custodian(PLAIN_SHARE)),
         ("agree-twice", progress(&[Approved]), note(DuplicateShare(2)), custodian(PLAIN_SHARE)),
-        ("agree-complete", progress(&[Approved, Approved]), joined(), custodian("")),
+        ("agree-complete", progress(&[Approved, Approved]), None, Viewer::Answered(Approved)),
         ("agree-unchecked", progress(&[Approved, Approved]), None, custodian("")),
+        ("agree-forged", progress(&[Approved, Approved, Displaced]), None, Viewer::Answered(Approved)),
+        ("agree-too-late", progress(&[Approved, Approved, NotNeeded]), note(QuorumRefusal::TooLate), custodian("")),
+        ("asked-signed-out", progress(&[]), None, Viewer::RequesterSignedOut),
         ("asked", progress(&[]), None, Viewer::RequesterWaiting),
         ("asked-rejected", progress(&rejected), None, Viewer::RequesterWaiting),
         (
@@ -233,14 +243,21 @@ fn sessions(samples: &mut Samples) {
         let id = ID.parse().expect("valid id");
         let is_trial = name.starts_with("trial");
         let holder = if matches!(name, "agree-verified" | "agree-others-declined") { signed_in() } else { visitor() };
-        let page = || view! { <SessionPage id progress viewer holder note is_trial site=site() /> };
+        let reader = Responder { address: holder.address.clone(), ..Responder::default() };
+        let page = || view! { <SessionPage id progress viewer reader holder note is_trial site=site() /> };
         samples.add(format!("quorum-{name}"), "/quorum/request", page);
     }
+}
 
+fn missing_pages(samples: &mut Samples) {
     for (name, missing) in [
         ("quorum-over", Missing::Expired),
         ("quorum-ended", Missing::Ended),
         ("quorum-unknown", Missing::UnknownSession),
+        ("quorum-outdated", Missing::ReplacedRequest),
+        ("quorum-outdated-drill", Missing::ReplacedDrill(ID.parse().expect("valid id"))),
+        ("quorum-outdated-shares", Missing::ReplacedShares(ID.parse().expect("valid id"))),
+        ("quorum-deleted", Missing::Deleted),
         ("quorum-no-drill", Missing::UnknownDrill),
     ] {
         samples.add(name, "", || view! { <MissingPage missing /> });

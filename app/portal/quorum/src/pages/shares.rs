@@ -1,15 +1,17 @@
 //! The page that hands out newly created shares. Each share has a row on the screen, and gets its own sheet when the
 //! page is printed.
 
-use postern_core::model::Secret;
-use postern_identity::i18n::time;
+use postern_core::model::{QuorumId, Secret};
 use postern_web::ui::prelude::*;
 
-use super::components::{CopyText, ScriptFailures, SiteInfo, Wedge, account_name, custodian_name, emphasised};
+use super::components::{
+    CopyText, InviteLink, ScriptFailures, SiteInfo, Wedge, account_name, custodian_name, emphasised,
+};
 use super::drill::CreateDrill;
 use super::holder::{VaultAccess, VaultMarker};
 use crate::deal::{ShareSet, share_file_name};
 use crate::pasted::is_armored;
+use crate::paths;
 use crate::share::Share;
 
 const SCRIPTS: &[&str] = &["copy.js", "save.js", "quorum/handout.js"];
@@ -23,8 +25,8 @@ pub struct SharesView {
     /// One `<public key> <name>` line for each custodian. Used to set up later checks that they still have their
     /// shares.
     custodians: String,
-    /// When the shares stop being available for download. `None` if they are not stored, and so are shown only once.
-    expires_at: Option<Timestamp>,
+    /// The request that stores the shares for download. `None` if they are not stored, and so are shown only once.
+    stored_in: Option<QuorumId>,
 }
 
 /// The details that are the same on every custodian's printed card. The numbers are strings, so that they can also hold
@@ -44,12 +46,13 @@ struct GroupView {
 struct ShareView {
     index: String,
     name: String,
-    /// The share as text. An encrypted share is in the format of `age --armor`.
+    /// The share as text, which is empty if its owner has removed it. An encrypted share is in the format of
+    /// `age --armor`.
     text: Secret<String>,
 }
 
 impl SharesView {
-    pub fn new(set: ShareSet, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
+    pub fn new(set: ShareSet, threshold: u64, mut names: Vec<String>, stored_in: Option<QuorumId>) -> Self {
         names.resize(set.shares.len(), String::new());
         let lines: Vec<_> = set.public_keys.iter().zip(&names).map(|(key, name)| format!("{key} {name}")).collect();
         let first_share = set.shares.first().and_then(|text| text.expose().parse::<Share>().ok());
@@ -65,7 +68,7 @@ impl SharesView {
             name: custodian_name(name, index),
             text,
         });
-        Self { group, shares: shares.collect(), custodians: lines.join("\n"), expires_at }
+        Self { group, shares: shares.collect(), custodians: lines.join("\n"), stored_in }
     }
 
     pub fn with_purpose(self, purpose: String) -> Self {
@@ -82,33 +85,38 @@ impl SharesView {
             fingerprint: Some("{fingerprint}".into()),
         };
         let share = ShareView { index: "{index}".into(), name: "{name}".into(), text: Secret::new("{share}".into()) };
-        Self { group, shares: vec![share], custodians: "{custodians}".into(), expires_at: None }
+        Self { group, shares: vec![share], custodians: "{custodians}".into(), stored_in: None }
     }
 
-    pub fn reply(self, vault: Option<VaultAccess>) -> Reply {
+    pub fn reply(self, vault: Option<VaultAccess>, note: Option<NoteView>) -> Reply {
         Reply::page(
             t!("quorum-shares-title"),
             SCRIPTS,
-            view! { <SharesPage view=self vault site=SiteInfo::current() /> },
+            view! { <SharesPage view=self vault note site=SiteInfo::current() /> },
         )
     }
 }
 
 #[component]
-pub fn SharesPage(view: SharesView, vault: Option<VaultAccess>, site: SiteInfo) -> impl IntoView {
-    view! { <SingleColumn class="wide quorum"><Handout view vault site /></SingleColumn> }
+pub fn SharesPage(
+    view: SharesView,
+    vault: Option<VaultAccess>,
+    note: Option<NoteView>,
+    site: SiteInfo,
+) -> impl IntoView {
+    view! { <SingleColumn class="wide quorum"><Note note /><Handout view vault site /></SingleColumn> }
 }
 
 /// Renders the content of the page that hands out shares. `public/quorum/handout.js` handles its buttons.
 #[component]
 pub fn Handout(view: SharesView, vault: Option<VaultAccess>, site: SiteInfo) -> impl IntoView {
-    let SharesView { group, shares, custodians, expires_at } = view;
+    let SharesView { group, shares, custodians, stored_in } = view;
     let GroupView { prefix, threshold, size, purpose, .. } = group.clone();
     let name = account_name(&purpose, &prefix);
     let lede =
         embed(&t!("quorum-shares-intro", threshold = &threshold, size = &size, purpose = SLOT), emphasised(name));
-    let (title, warning) = match expires_at {
-        Some(until) => (t!("quorum-new-shares-heading"), t!("quorum-new-shares-kept", day = time::full(until))),
+    let (title, warning) = match stored_in {
+        Some(_) => (t!("quorum-new-shares-heading"), t!("quorum-new-shares-kept")),
         None => (t!("quorum-shares-heading"), t!("quorum-not-stored")),
     };
 
@@ -118,8 +126,15 @@ pub fn Handout(view: SharesView, vault: Option<VaultAccess>, site: SiteInfo) -> 
     let names = shares.iter().map(|share| (share.index.clone(), share.name.clone())).collect();
     let rows = shares
         .into_iter()
-        .map(|share| view! { <ShareRow share group=group.clone() site=site.clone() /> })
+        .map(|share| {
+            if share.text.expose().is_empty() {
+                view! { <RemovedRow share size=size.clone() /> }.into_any()
+            } else {
+                view! { <ShareRow share group=group.clone() site=site.clone() /> }.into_any()
+            }
+        })
         .collect_view();
+    let link = stored_in.map(|id| format!("{}{}", site.origin, paths::session(id)));
     let print = t!("quorum-print", size = &size);
 
     view! {
@@ -130,21 +145,23 @@ pub fn Handout(view: SharesView, vault: Option<VaultAccess>, site: SiteInfo) -> 
                 <p class="hint">{t!("quorum-print-hint")}</p>
             </div>
         </div>
-        <div class="handout" data-is-shown-once=expires_at.is_none()>
+        <div class="handout" data-is-shown-once=stored_in.is_none()>
             <div class="holders" data-downloaded=t!("quorum-downloaded") data-in-vault=t!("quorum-in-your-vault")>
                 <p class="holders-warning"><Icon name=IconName::Warning />{warning}</p>
                 {rows}
             </div>
             <div class="handout-side">
+                {link.map(|link| view! { <div class="handout-box"><InviteLink link kind=Kind::Outlined /></div> })}
                 {vault.map(|vault| view! { <KeepBox names vault /> })}
                 <section class="handout-box" aria-labelledby="test-title">
                     <h2 id="test-title">{t!("quorum-test")}</h2>
-                    <p class="quiet">{if expires_at.is_some() { t!("quorum-test", "replaced") } else { t!("quorum-test", "text") }}</p>
-                    {expires_at.map(|_| view! { <p class="quiet">{t!("quorum-old-shares")}</p> })}
+                    <p class="quiet">{if stored_in.is_some() { t!("quorum-test", "replaced") } else { t!("quorum-test", "text") }}</p>
+                    {stored_in.map(|_| view! { <p class="quiet">{t!("quorum-old-shares")}</p> })}
                     <p><a href=Page::QUORUM_REQUEST.path() target="_blank">{t!("quorum-test", "link")}</a>" "<Icon name=IconName::ArrowUpRight /></p>
                 </section>
+                {stored_in.map(|id| view! { <RemovalBox id /> })}
             </div>
-            <DrillOffer prefix threshold custodians />
+            <DrillOffer purpose prefix threshold custodians />
         </div>
     }
 }
@@ -194,7 +211,21 @@ fn KeepConfirmation() -> impl IntoView {
 }
 
 #[component]
-fn DrillOffer(prefix: String, threshold: String, custodians: String) -> impl IntoView {
+fn RemovalBox(id: QuorumId) -> impl IntoView {
+    view! {
+        <section class="handout-box" aria-labelledby="remove-title">
+            <h2 id="remove-title">{t!("quorum-remove")}</h2>
+            <p class="quiet">{t!("quorum-remove", "text")}</p>
+            <PostForm once=true action=paths::remove_new_share(id) class="stack">
+                <TextArea label=t!("quorum-remove", "field") name="share" mono=true />
+                <Submit label=t!("quorum-remove", "button") kind=Kind::Outlined />
+            </PostForm>
+        </section>
+    }
+}
+
+#[component]
+fn DrillOffer(purpose: String, prefix: String, threshold: String, custodians: String) -> impl IntoView {
     let button =
         view! { <button type="submit" class="button quiet small">{t!("quorum-drill-offer", "button")}</button> };
     // Forms usually carry a short-lived token that prevents double submission. This form has none, because printing the
@@ -202,10 +233,21 @@ fn DrillOffer(prefix: String, threshold: String, custodians: String) -> impl Int
     view! {
         <PostForm new_tab=true action=CreateDrill::PATH class="hint">
             <input type="hidden" name=field!(CreateDrill.prefix) value=prefix />
+            <input type="hidden" name=field!(CreateDrill.purpose) value=purpose />
             <input type="hidden" name=field!(CreateDrill.threshold) value=threshold />
             <input type="hidden" name=field!(CreateDrill.custodians) value=custodians />
             {embed(&t!("quorum-drill-offer", button = SLOT), button)}
         </PostForm>
+    }
+}
+
+#[component]
+fn RemovedRow(share: ShareView, size: String) -> impl IntoView {
+    view! {
+        <div class="holder removed">
+            <Wedge index=share.index size />
+            <div class="item-words"><h2>{share.name}</h2><p class="item-facts">{t!("quorum-remove", "row")}</p></div>
+        </div>
     }
 }
 

@@ -7,6 +7,7 @@ use postern_core::model::{Network, QuorumId, Secret};
 use postern_web::ui::page_cookie::page_cookie;
 use postern_web::ui::prelude::*;
 
+use super::holder::add_share_url;
 use crate::deal::Deal;
 use crate::error::Result;
 use crate::participant::Participant;
@@ -23,10 +24,6 @@ const LIFETIME: Duration = Duration::from_mins(10);
 const SHARES_COOKIE: &str = "postern-quorum-sample";
 /// Separates the shares in the cookie. An encoded share never contains a dot.
 const SEPARATOR: &str = ".";
-
-/// The query parameter `?with=share`. In "Try it with a sample", it shows the session as an approving custodian would
-/// see it.
-const AS_CUSTODIAN: (&str, &str) = ("with", "share");
 
 /// The shares that the "Try it with a sample" demo creates, ordered by index.
 pub struct Trial(Vec<Secret<String>>);
@@ -69,20 +66,15 @@ impl Trial {
         page_cookie(SHARES_COOKIE, |value| value.split(SEPARATOR).map(parse).collect::<Option<Vec<_>>>()).map(Self)
     }
 
-    /// In "Try it with a sample", one visitor plays each custodian in turn. Returns the current custodian's share, to
-    /// prefill the approval form. Returns `None` while the visitor plays the requester.
-    pub fn played_share(&self, progress: &Progress) -> Option<SecretText> {
-        let (name, value) = AS_CUSTODIAN;
-        let is_playing = query(name).as_deref() == Some(value) && !progress.is_complete();
-        let share = self.0.get(progress.provided).filter(|_| is_playing)?;
-        Some(share.expose().as_str().into())
+    /// Returns the share of the custodian whom the visitor plays next, to prefill the approval form.
+    pub fn next_share(&self, progress: &Progress) -> Option<SecretText> {
+        Some(self.0.get(progress.provided)?.expose().as_str().into())
     }
 }
 
 /// Tells a visitor of the "Try it with a sample" demo what to do next, with a link to that step.
 pub fn trial_guide(id: QuorumId, progress: &Progress, is_requester: bool) -> AnyView {
     let index = progress.provided + 1;
-    let (name, value) = AS_CUSTODIAN;
 
     let content = if progress.is_complete() {
         view! {
@@ -92,7 +84,7 @@ pub fn trial_guide(id: QuorumId, progress: &Progress, is_requester: bool) -> Any
         }
         .into_any()
     } else if is_requester {
-        let href = format!("{}?{name}={value}", paths::session(id));
+        let href = add_share_url(id);
         view! {
             <p>{t!("quorum-sample-waiting", size = SIZE, threshold = THRESHOLD)}</p>
             <ButtonLink label=t!("quorum-sample-open", index = index) href />

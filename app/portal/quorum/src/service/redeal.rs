@@ -2,31 +2,20 @@
 //! new shares are stored before the old ones are revoked, so an interrupted request is safe to retry.
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use postern_core::model::{Network, QuorumId};
-use postern_core::port::{Expect, WorkOrder, WorkPriority};
-use postern_identity::audit::Action;
+use postern_core::engine::InternalError;
+use postern_core::model::{Network, QuorumId, Secret};
+use postern_core::port::{WorkOrder, WorkPriority};
 
-use super::audit::AuditFacts;
-use super::{Limit, NewQuorumSession, Quorum, QuorumSessionRequest};
-use crate::deal::{create_shares, validate_threshold};
+use super::limits::{REQUEST_FORM_LIMIT, SHARE_SUBMISSION_LIMIT};
+use super::{NewQuorumSession, Quorum, QuorumSessionRequest};
+use crate::deal::{ShareSet, create_shares, validate_threshold};
+use crate::drill::DrillKey;
 use crate::error::{QuorumRefusal, Result};
 use crate::recipient::{normalize_key, parse_recipients};
 use crate::records::{NewCustodian, Redeal};
-use crate::share::Group;
+use crate::share::Share;
 use crate::tables;
-
-/// How long replacement shares remain available for download.
-pub(crate) const NEW_SHARES_RETENTION: Duration = Duration::from_hours(7 * 24);
-
-/// A session takes a lock before it revokes old shares. The lock expires after this time, in case the server crashes
-/// while holding it.
-const CLAIM_LIFETIME: Duration = Duration::from_mins(1);
-
-/// The rate limit on replacing shares, for each IP network. It is low, because each replacement leaves a permanent
-/// record that marks the old shares as revoked.
-const REDEAL_LIMIT: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
 
 /// A request to split the same secret into new shares, which replace the current ones.
 #[derive(Clone, Debug)]
@@ -48,22 +37,19 @@ impl Quorum {
     ///
     /// Fails if the threshold is invalid, or a recipient is invalid or missing. See also [`Self::begin_session`].
     pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Result<NewQuorumSession> {
+        self.check_network_limit(&REQUEST_FORM_LIMIT, network).await?;
         let RedealRequest { session, threshold, names, recipients } = request;
         if recipients.is_empty() || recipients.len() < names.len() {
             return Err(QuorumRefusal::MissingRecipient.into());
         }
-
-        self.check_network_limit(&REDEAL_LIMIT, network).await?;
+        parse_recipients(&recipients, recipients.len())?;
         self.check_size(recipients.len())?;
-        let (threshold, size) = validate_threshold(threshold, recipients.len())?;
-        parse_recipients(&recipients, size)?;
-        let recipients: Vec<String> = recipients.iter().map(|key| normalize_key(key)).collect();
-        if let Some(i) = (1..recipients.len()).find(|i| recipients[..*i].contains(&recipients[*i])) {
-            return Err(QuorumRefusal::DuplicateRecipient(i + 1).into());
-        }
+        let (threshold, _) = validate_threshold(threshold, recipients.len())?;
+
         let mut names = names.into_iter();
-        let custodian = |recipient| NewCustodian { name: names.next().unwrap_or_default(), recipient };
-        let custodians = recipients.into_iter().map(custodian).collect();
+        let custodian =
+            |key: &String| NewCustodian { name: names.next().unwrap_or_default(), recipient: normalize_key(key) };
+        let custodians = recipients.iter().map(custodian).collect();
         self.begin(network, session, Some(Redeal { threshold, custodians, new_shares: None })).await
     }
 
@@ -71,9 +57,8 @@ impl Quorum {
     /// succeeds if [`Self::redeal`] was interrupted after creating the new shares, so that it can be run again.
     pub(crate) async fn check_redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let session = self.find(id).await?;
-        self.authenticate(id, &session, network, private_key).await?;
         if session.has_new_shares() {
-            return self.check_not_retired(&session.group).await;
+            return self.authorize(id, &session, network, private_key).await.map(drop);
         }
         self.recover_secret(id, network, private_key, true).await.map(drop)
     }
@@ -82,53 +67,110 @@ impl Quorum {
     ///
     /// # Errors
     ///
-    /// Fails for the same reasons as [`Self::code`], or if another session has replaced the shares first.
+    /// Fails for the same reasons as [`Self::code`], if another session has replaced the shares first,
+    /// or if the storage is full.
     pub async fn redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Result<()> {
         let session = self.find(id).await?;
-        self.authenticate(id, &session, network, private_key).await?;
-        let redeal = session.redeal.ok_or(QuorumRefusal::NoSession)?;
-
-        if redeal.new_shares.is_none() {
-            let secret = self.recover_secret(id, network, private_key, true).await?;
-
-            let entropy = Arc::clone(&self.backend.entropy);
-            let order = WorkOrder::new(WorkPriority::Creation, network);
-            let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
-            let threshold_and_size = validate_threshold(redeal.threshold.into(), keys.len())?;
-            let purpose = session.group.purpose.clone();
-            let split = move || create_shares(&secret, threshold_and_size, &purpose, &keys, &*entropy);
-            let new_shares = self.backend.blocking_pool.execute(order, split).await??;
-
-            let expires_at = self.backend.time_bounds().latest + NEW_SHARES_RETENTION;
-            self.update_session(id, |session| {
-                session.store_new_shares(&new_shares, expires_at);
-                Ok(())
+        self.authorize(id, &session, network, private_key).await?;
+        let new_shares = match session.redeal.ok_or(QuorumRefusal::NoSession)? {
+            Redeal { new_shares: Some(stored), .. } => stored,
+            redeal => self.create_new_shares(id, network, private_key, redeal).await?,
+        };
+        let session = self
+            .update_session(id, |session| {
+                session.store_new_shares(&new_shares);
+                Ok(session.clone())
             })
             .await?;
-            self.write_tombstone(id, expires_at).await?;
-        }
 
-        if self.retired_by(&session.group).await?.is_none() && self.claim_retirement(&session.group, id).await? {
-            // The audit event lists the shares that approved the request. Reload the session to get the current list.
-            let approved = self.find(id).await?;
-            self.record(Action::QuorumRedealt, network, AuditFacts::of(&approved)).await?;
-
-            let key = tables::retired(&session.group);
-            self.backend.records.write(&key, Expect::Absent, id, None, self.now()).await?.ignore_conflict();
+        self.retire(id, network, &session).await?;
+        let winner = self.retired_by(session.group.set_id()).await?;
+        if winner != Some(*id) {
+            // Another session has won a race, or is about to. Let these new shares expire with their request, unless the
+            // other session may still fail.
+            if winner.is_some() {
+                self.backend.records.put(&tables::session(id), &session, Some(session.expires_at), self.now()).await?;
+            }
+            return Err(QuorumRefusal::Retired.into());
         }
-        // Fail if another session has replaced the old shares first.
-        if self.retired_by(&session.group).await? == Some(*id) { Ok(()) } else { Err(QuorumRefusal::Retired.into()) }
+        // The record now stays for good, and only the audit event needed to know who asked and why.
+        self.update_session(id, |session| {
+            session.requester = None;
+            session.reason.clear();
+            Ok(())
+        })
+        .await
     }
 
-    /// Tries to take the lock for revoking the shares in `group`. Returns whether session `id` now holds the lock.
-    ///
-    /// Two sessions may race to revoke the same shares, and only the winner should write an audit event. This needs a
-    /// lock, because on Redis Cluster one transaction cannot write both the audit event and the revocation.
-    async fn claim_retirement(&self, group: &Group, id: &QuorumId) -> Result<bool> {
-        let key = tables::redeal_claim(group);
-        let expires_at = self.backend.time_bounds().latest + CLAIM_LIFETIME;
-        self.backend.records.write(&key, Expect::Absent, id, Some(expires_at), self.now()).await?.ignore_conflict();
+    /// Splits the secret again, and prepares the store for the result.
+    async fn create_new_shares(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        private_key: &str,
+        redeal: Redeal,
+    ) -> Result<ShareSet> {
+        let secret = self.recover_secret(id, network, private_key, true).await?;
+        let mut session = self.find(id).await?;
+        let identity = self.authorize(id, &session, network, private_key).await?;
 
-        Ok(self.backend.get(&key).await? == Some(*id))
+        let entropy = Arc::clone(&self.backend.entropy);
+        let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
+        let threshold_and_size = validate_threshold(redeal.threshold.into(), keys.len())?;
+        let split = move || -> Result<_> {
+            let new_shares = create_shares(&secret, threshold_and_size, &session.group.purpose, &keys, &*entropy)?;
+            let old_keys = session.drill_keys(&identity)?;
+            session.store_new_shares(&new_shares);
+            Ok((session, old_keys, new_shares))
+        };
+        let order = WorkOrder::new(WorkPriority::Creation, network);
+        let (session, old_keys, new_shares) = self.backend.blocking_pool.execute(order, split).await??;
+
+        self.reserve(&tables::session(id), &session).await?;
+        self.link_drill_keys(&session.group, &old_keys).await?;
+        Ok(new_shares)
+    }
+
+    /// Deletes the stored copy of a new share. Its owner enters the decrypted share, which proves that they have saved
+    /// it: the former custodians know the link too, and must not be able to destroy the new shares.
+    ///
+    /// The session is deleted with its last share. Once its shares have been replaced in turn, `share` is ignored and
+    /// all of them are deleted.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has no new shares, `share` is not one of them, or the network is rate limited.
+    pub async fn remove_new_share(&self, id: &QuorumId, network: Network, share: &str) -> Result<()> {
+        self.check_network_limit(&SHARE_SUBMISSION_LIMIT, network).await?;
+        let now = self.now();
+        let key = tables::session(id);
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut session = self.require_session(id, update.load().await?, now).await?;
+            let Some(Redeal { threshold, new_shares: Some(set), .. }) = &mut session.redeal else {
+                return Err(QuorumRefusal::NoSession.into());
+            };
+            if self.are_retired(set, *threshold).await? {
+                set.shares.clear();
+            } else {
+                let own = DrillKey::from_share(&share.parse::<Share>().map_err(QuorumRefusal::from)?).public_key();
+                let position = set.public_keys.iter().position(|key| *key == own);
+                set.shares[position.ok_or(QuorumRefusal::UnknownShare)?] = Secret::default();
+            }
+
+            let is_done = if set.shares.iter().all(|share| share.expose().is_empty()) {
+                update.delete().await?.is_done()
+            } else {
+                update.write(&session, None).await?.is_done()
+            };
+            if is_done {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns whether the new shares of a replacement have been replaced in turn.
+    pub(crate) async fn are_retired(&self, set: &ShareSet, threshold: u8) -> Result<bool, InternalError> {
+        self.are_keys_retired(&set.prefix, threshold, &set.public_keys).await
     }
 }

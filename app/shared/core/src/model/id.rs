@@ -102,7 +102,7 @@ id! {
 
 id! {
     /// Identifies the drills (practice runs) of a quorum. The id is also a bearer token: whoever knows it can view,
-    /// start and answer those drills.
+    /// start, answer and delete those drills.
     DrillId
 }
 
