@@ -27,7 +27,7 @@ pub use concurrency::{after, concurrently};
 pub use counting_pool::CountingPool;
 pub use directory::FakeDirectory;
 pub use interleaved::Interleaved;
-pub use pages::{CookieJar, Page, Pages};
+pub use pages::{CookieJar, Page, Pages, form_request};
 pub use phone::Phone;
 pub use token::Token;
 pub use visitor::{ADA, Visitor, address, code, network};

@@ -1,4 +1,4 @@
-//! Sends a [`Visitor`]'s requests through the real pages and forms of the console and the step-up.
+//! Sends a [`Visitor`]'s requests through the real pages and forms of the console, the step-up or the quorum.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,7 +7,7 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::middleware::from_fn_with_state;
 use cookie::Cookie;
-use http::{HeaderMap, HeaderValue, Request, header};
+use http::{HeaderMap, HeaderValue, Request, StatusCode, header};
 use postern_admin::status_api::HealthyProcess;
 use postern_identity::sessions::CompletedSignIn;
 use postern_sign_in::factors;
@@ -22,28 +22,35 @@ use super::{ORIGIN, TestApp, Visitor};
 
 const SESSION_COOKIE: &str = "__Host-postern";
 
-/// A browser's cookies, by name.
+/// A browser's cookies, by path and name.
 #[derive(Clone, Default)]
-pub struct CookieJar(BTreeMap<String, String>);
+pub struct CookieJar(BTreeMap<(String, String), String>);
 
 impl CookieJar {
     fn store(&mut self, response: &HeaderMap) {
         for line in response.get_all(header::SET_COOKIE) {
             let cookie = Cookie::parse(line.to_str().expect("ASCII")).expect("a cookie");
-            self.0.insert(cookie.name().to_owned(), cookie.value().to_owned());
+            let key = (cookie.path().unwrap_or("/").to_owned(), cookie.name().to_owned());
+            self.0.insert(key, cookie.value().to_owned());
         }
     }
 
-    fn headers(&self) -> HeaderMap {
-        let pairs: Vec<_> = self.0.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    fn remove_session(&mut self) {
+        self.0.retain(|(_, name), _| name != SESSION_COOKIE);
+    }
+
+    fn headers(&self, path: &str) -> HeaderMap {
+        let in_scope = self.0.iter().filter(|((scope, _), _)| path.starts_with(scope));
+        let pairs: Vec<_> = in_scope.map(|((_, name), value)| format!("{name}={value}")).collect();
         HeaderMap::from_iter([(header::COOKIE, pairs.join("; ").parse().expect("a header"))])
     }
 }
 
 /// A response. Redirects are not followed.
 pub struct Page {
-    location: Option<HeaderValue>,
-    body: String,
+    pub status: StatusCode,
+    pub location: Option<HeaderValue>,
+    pub body: String,
 }
 
 impl Page {
@@ -73,7 +80,13 @@ pub struct Pages {
 impl Pages {
     pub fn new(app: &TestApp) -> Self {
         let portal = &app.portal;
-        let catalog = factors::built_in(1);
+        let console =
+            postern_console::pages(&portal.organisation.management, portal.passkeys.clone(), Arc::new(HealthyProcess));
+        Self::serving(app, postern_sign_in::pages(portal.sign_in.clone(), &factors::built_in(1)).merge(console))
+    }
+
+    pub fn serving(app: &TestApp, routes: Router) -> Self {
+        let portal = &app.portal;
         let site = SiteData::new(
             Arc::clone(&portal.backend),
             portal.identity.sessions.clone(),
@@ -82,13 +95,7 @@ impl Pages {
             false,
             || true,
         );
-        let router = postern_sign_in::pages(portal.sign_in.clone(), &catalog)
-            .merge(postern_console::pages(
-                &portal.organisation.management,
-                portal.passkeys.clone(),
-                Arc::new(HealthyProcess),
-            ))
-            .route_layer(from_fn_with_state((site, catalog), page_context));
+        let router = routes.route_layer(from_fn_with_state((site, factors::built_in(1)), page_context));
         Self {
             router,
             sessions: Arc::new(SessionLoader::new(portal.backend.clone(), portal.identity.sessions.clone())),
@@ -122,20 +129,22 @@ impl Pages {
         current.commit(&mut headers).await.expect("a store");
         let mut jar = CookieJar::default();
         jar.store(&headers);
-        jar.0.remove(SESSION_COOKIE);
+        jar.remove_session();
         let page = self.send_as_is(browser, &mut jar, form_request("/forms/sign-out", &[])).await;
         assert!(page.redirects_to("/sign-in"), "{}", page.body);
     }
 
-    async fn send(&self, browser: &Visitor, jar: &mut CookieJar, request: Request<Body>) -> Page {
+    pub async fn send(&self, browser: &Visitor, jar: &mut CookieJar, request: Request<Body>) -> Page {
         jar.store(&self.store_session(browser).await);
         self.send_as_is(browser, jar, request).await
     }
 
-    async fn send_as_is(&self, browser: &Visitor, jar: &mut CookieJar, mut request: Request<Body>) -> Page {
+    /// Sends a request with the cookies in `jar`, and without the visitor's session.
+    pub async fn send_as_is(&self, browser: &Visitor, jar: &mut CookieJar, mut request: Request<Body>) -> Page {
         let network = browser.context.network;
         let session = LazySession::new(Arc::clone(&self.sessions), network);
-        request.headers_mut().extend(jar.headers());
+        let cookies = jar.headers(request.uri().path());
+        request.headers_mut().extend(cookies);
         request.extensions_mut().insert(network);
         request.extensions_mut().insert(session.clone());
 
@@ -145,16 +154,17 @@ impl Pages {
         jar.store(response.headers());
 
         // If the response has rotated the session ID, give the new ID to the visitor too.
-        let current = Arc::clone(&self.sessions).load(&jar.headers(), network).await.expect("a store");
+        let current = Arc::clone(&self.sessions).load(&jar.headers("/"), network).await.expect("a store");
         if let Some(context) =
             current.context().filter(|context| context.session.handle == browser.context.session.handle)
         {
             browser.context.rotation.request_for_generation(context.generation());
         }
-        jar.0.remove(SESSION_COOKIE);
+        jar.remove_session();
         let location = response.headers().get(header::LOCATION).cloned();
+        let status = response.status();
         let body = to_bytes(response.into_body(), usize::MAX).await.expect("a body");
-        Page { location, body: String::from_utf8(body.into()).expect("UTF-8") }
+        Page { status, location, body: String::from_utf8(body.into()).expect("UTF-8") }
     }
 
     /// Stores the visitor's session under a new id, and returns the header that sets its cookie.
@@ -168,7 +178,7 @@ impl Pages {
     }
 }
 
-fn form_request(path: &str, fields: &[(&str, &str)]) -> Request<Body> {
+pub fn form_request(path: &str, fields: &[(&str, &str)]) -> Request<Body> {
     let body = Serializer::new(String::new()).extend_pairs(fields).finish();
     let request = Request::post(path).header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
     request.body(body.into()).expect("a request")

@@ -9,3 +9,4 @@ mod requesters;
 mod responses;
 mod sessions;
 mod setup;
+mod state_machine;
