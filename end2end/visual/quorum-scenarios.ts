@@ -9,6 +9,7 @@ import { t } from "../pages/i18n.ts";
 const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const AGE = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
 const OTHER_AGE = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h";
+const THIRD_AGE = "age17x4r6cz20jrrgn0trlhjfcstv25gmunknezwltdvshazxls9we5q0zh6jq";
 
 export const quorumScenarios: Record<string, Scenario> = {
   async "quorum sample"({ quorum, page }, checkpoint) {
@@ -45,7 +46,7 @@ export const quorumScenarios: Record<string, Scenario> = {
     await page.getByLabel(t("Public keys")).fill(AGE);
     await quorum.press("Create shares");
     await checkpoint("quorum-deal-bad-age-keys");
-    await page.getByLabel(t("Public keys")).fill([AGE, AGE, AGE].join("\n"));
+    await page.getByLabel(t("Public keys")).fill([AGE, OTHER_AGE, THIRD_AGE].join("\n"));
     await quorum.deal();
     await checkpoint("quorum-shares-encrypted");
     await quorum.open();
@@ -70,6 +71,10 @@ export const quorumScenarios: Record<string, Scenario> = {
     await page.getByRole("button", { name: t("Answer with this share") }).click();
     await quorum.expectMessage("Your answer was recorded.");
     await checkpoint("quorum-drill-answered");
+    await quorum.expand("Delete this drill");
+    await page.getByRole("button", { name: t("Answer with this share") }).click();
+    await quorum.expectMessage("That’s not a share.");
+    await checkpoint("quorum-drill-unfolded");
     await page.goto("/quorum/redeal");
     await checkpoint("quorum-redeal");
     await page.getByLabel(t("Your share")).fill(shares[0] ?? "");
@@ -94,6 +99,8 @@ export const quorumScenarios: Record<string, Scenario> = {
     await checkpoint("quorum-redeal-ready");
     await quorum.press("Replace the shares");
     await checkpoint("quorum-redeal-shares");
+    await quorum.press("Remove my share from this page");
+    await checkpoint("quorum-redeal-not-removed");
     await page.goto(link);
     await checkpoint("quorum-drill-outdated");
   },
@@ -130,12 +137,23 @@ export const quorumScenarios: Record<string, Scenario> = {
     await page.keyboard.press("Escape");
     await quorumRequest.ask(shares[0] ?? "", "The domain expires tonight and I need to renew it.");
     const sessionPage = new QuorumSessionPage(page, monitor, page.url());
+    const adasCookies = await page.context().cookies();
     await page.context().clearCookies();
     await page.context().addCookies(devsCookies);
     await sessionPage.open();
     await checkpoint("quorum-agree-passkey");
     await sessionPage.press("Decline");
     await checkpoint("quorum-declined");
+    await page.context().clearCookies();
+    await page.context().addCookies(adasCookies);
+    await page.goto("/sign-out");
+    await page
+      .getByRole("main")
+      .getByRole("button", { name: t("Sign out") })
+      .click();
+    await page.waitForURL("/sign-in");
+    await sessionPage.open();
+    await checkpoint("quorum-signed-out");
   },
 
   async "quorum request"({ quorum, quorumRequest, page, monitor }, checkpoint) {

@@ -40,6 +40,8 @@ async function answer(text) {
 shareForm.addEventListener("submit", (event) => {
   event.preventDefault();
   clearMessages();
+  // The portal's note is about the previous answer.
+  document.querySelector(".note")?.remove();
   // A share from a vault is only in the form's data, and not in its field.
   answer(String(new FormData(shareForm).get("share"))).catch(showError);
 });

@@ -62,7 +62,8 @@ test("signing out hides the codes until the requester signs in again", SLOW, asy
   await expect(waiting.code).toBeVisible();
 
   await page.goto("/sign-out");
-  await waiting.navigate(() => page.getByRole("main").getByRole("button", { name: "Sign out" }).click());
+  await page.getByRole("main").getByRole("button", { name: "Sign out" }).click();
+  await page.waitForURL("/sign-in");
 
   await waiting.open();
   await waiting.expectClosed("You have signed out");

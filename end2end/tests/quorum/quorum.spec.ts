@@ -10,6 +10,7 @@ const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const URI = `otpauth://totp/Cloud:root?secret=${KEY}&issuer=Cloud&algorithm=SHA256&digits=8&period=60`;
 const AGE = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
 const OTHER_AGE = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h";
+const THIRD_AGE = "age17x4r6cz20jrrgn0trlhjfcstv25gmunknezwltdvshazxls9we5q0zh6jq";
 const NAMES = ["Ada", "Byron", "Charles", "Dora", "Emma"];
 
 function at({ page, monitor }: Visitor, link: string): QuorumSessionPage {
@@ -199,7 +200,7 @@ test(
     expect(monitor.posts()).toBe(0);
 
     await quorum.expand("Encrypt each share");
-    await page.getByLabel("Public keys").fill([AGE, AGE, AGE].join("\n"));
+    await page.getByLabel("Public keys").fill([AGE, OTHER_AGE, THIRD_AGE].join("\n"));
     await expect(page.getByText("The portal creates the shares. It sees the secret while it does")).toBeVisible();
     const shares = await quorum.deal();
     expect(shares[2]).toContain("BEGIN AGE ENCRYPTED FILE");
