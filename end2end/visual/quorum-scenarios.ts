@@ -137,26 +137,16 @@ export const quorumScenarios: Record<string, Scenario> = {
     await page.keyboard.press("Escape");
     await quorumRequest.ask(shares[0] ?? "", "The domain expires tonight and I need to renew it.");
     const sessionPage = new QuorumSessionPage(page, monitor, page.url());
-    const adasCookies = await page.context().cookies();
     await page.context().clearCookies();
     await page.context().addCookies(devsCookies);
     await sessionPage.open();
     await checkpoint("quorum-agree-passkey");
     await sessionPage.press("Decline");
     await checkpoint("quorum-declined");
-    await page.context().clearCookies();
-    await page.context().addCookies(adasCookies);
-    await page.goto("/sign-out");
-    await page
-      .getByRole("main")
-      .getByRole("button", { name: t("Sign out") })
-      .click();
-    await page.waitForURL("/sign-in");
-    await sessionPage.open();
-    await checkpoint("quorum-signed-out");
   },
 
-  async "quorum request"({ quorum, quorumRequest, page, monitor }, checkpoint) {
+  async "quorum request"(visitor, checkpoint) {
+    const { quorum, quorumRequest, page, monitor } = visitor;
     await quorum.open();
     await quorum.type({ key: KEY, custodians: 5, needed: 3 });
     const shares = await quorum.deal();
@@ -202,5 +192,18 @@ export const quorumScenarios: Record<string, Scenario> = {
     await checkpoint("quorum-over");
     await new QuorumSessionPage(page, monitor, "/quorum/AAAAAAAAAAAAAAAAAAAAAA").open();
     await checkpoint("quorum-unknown");
+
+    await visitor.signInByEmail();
+    await quorumRequest.open();
+    await quorumRequest.ask(shares[0] ?? "");
+    const ownRequest = page.url();
+    await page.goto("/sign-out");
+    await page
+      .getByRole("main")
+      .getByRole("button", { name: t("Sign out") })
+      .click();
+    await page.waitForURL("/sign-in");
+    await page.goto(ownRequest);
+    await checkpoint("quorum-signed-out");
   },
 };
