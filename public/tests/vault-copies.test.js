@@ -60,6 +60,7 @@ test("lost vault comes back from the copy, with its trash, whatever was added me
   await before.trash(before.entries.at(-1), 20_822);
   fake.lists.clear();
 
+  await (await onPhone()).create();
   await (await onLaptop()).add([GAME]);
   const laptop = await onLaptop();
 
@@ -80,6 +81,21 @@ test("copy keeps what a restored backup lacks, until its owner gives it up", asy
 
   await laptop.forget(laptop.missing);
   assert.deepEqual(namesOf((await onLaptop()).entries), ["Bank", "Shop"]);
+});
+
+test("notes that two devices write before and after a restore are both kept", async () => {
+  for (const notes of [["first"], ["draft", "first"]]) {
+    const { fake, onLaptop, onPhone } = await twoDevices();
+    const backup = new Map(fake.lists);
+    const write = (vault, note) => vault.change(vault.entries[0], { ...BANK, note });
+    for (const note of notes) await write(await onLaptop(), note);
+    fake.lists = backup;
+    await write(await onPhone(), "second");
+
+    assert.equal(await (await onLaptop()).upload(), 1);
+
+    assert.equal((await onPhone()).entries[0].item.note, "first\n\nsecond");
+  }
 });
 
 test("entries that were seen in the trash, converted or imported again are not missing", async () => {
@@ -119,7 +135,7 @@ test("vault of open2fa is deleted even if the server refuses the list for the no
   const fake = new FakeVaultServer();
   const vault = await Vault.open(SECRET, new Server(fake.fetch));
   await vault.add([SHOP], { old: true });
-  fake.fromNextWrite = [undefined, 429];
+  fake.fromNextWrite = [429];
 
   await vault.destroy(vault.all);
 

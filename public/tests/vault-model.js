@@ -1,6 +1,7 @@
 // What must be true after each step of `vault-model.test.js`. The truth is what the server stores, together with what
 // has really become of each secret. Everything that a device shows or reports is compared with that.
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 
 import { HOTP, TOTP } from "../../end2end/node_modules/otpauth/dist/otpauth.node.mjs";
 import { Reader } from "../vault/entries.js";
@@ -21,11 +22,17 @@ const isListed = ({ trashedOn }) => trashedOn === undefined;
 const byId = (entries, { id }) => entries.find((entry) => entry.id === id);
 const stateOf = (entries) => Object.fromEntries(entries.map(({ id, item, trashedOn }) => [id, { item, trashedOn }]));
 
+const hasNote = (item, note = "") => note.split("\n\n").every((part) => (item.note ?? "").includes(part));
+
 /** Whether `item` has all that `wanted` has: its key, names and settings, at least its counter, and its note. */
-const covers = (item, { note = "", counter = 0, pinned, ...rest }) =>
+const covers = (item, { note, counter = 0, pinned, ...rest }) =>
   Object.entries(rest).every(([field, value]) => item[field] === value) &&
   (item.counter ?? 0) >= counter &&
-  note.split("\n\n").every((part) => (item.note ?? "").includes(part));
+  hasNote(item, note);
+
+/** Whether a device's revision of an entry may have a change that the server has lost. */
+const isAhead = (held, stored) =>
+  held && (!stored || held.rev > stored.rev || (held.rev === stored.rev && !isDeepStrictEqual(held.item, stored.item)));
 
 /** Runs an action, and returns `done`, `unconfirmed`, `refused`, or what has ended the vault. */
 async function outcomeOf(action) {
@@ -69,6 +76,8 @@ export class World {
   /** For each secret, its reader and its `fate`: `live`, `replaced` or `deleted`. */
   #vaults = new Map();
   #latestSecret = "";
+  /** The server's lists before each step. */
+  #backups = [];
 
   static async create(phoneKeepsCopies) {
     const world = new World();
@@ -83,6 +92,7 @@ export class World {
     const name = action.event ?? action.name;
     if (!device.vault && !["unlock", "connect"].includes(name)) return this.unlock(device, { withLatestSecret: true });
 
+    this.#backups.push(new Map(this.#lists));
     let writes = 0;
     const turn = { ...action, hasFailures: failures.length > 0, before: await this.#stored(device.secret) };
     device.network.fromNextWrite = [...failures];
@@ -155,7 +165,7 @@ export class World {
           );
         for (const entry of turn.before) {
           const now = byId(after, entry);
-          const isCopied = byId(device.held.get(device.secret), entry)?.rev > entry.rev;
+          const isCopied = isAhead(byId(device.held.get(device.secret), entry), entry);
           assert.ok(now && (isCopied || covers(now.item, entry.item)), "import damages an entry");
         }
         for (const entry of after.filter((it) => !byId([...turn.before, ...device.held.get(device.secret)], it))) {
@@ -209,7 +219,7 @@ export class World {
 
   emptyTrash(device, turn) {
     const { trashed } = device.vault;
-    const touches = (entry) => byId(trashed, entry) && (!isListed(entry) || byId(trashed, entry).rev > entry.rev);
+    const touches = (entry) => byId(trashed, entry) && (!isListed(entry) || isAhead(byId(trashed, entry), entry));
     const remove = async () => {
       await device.vault.remove(trashed);
       device.giveUp(trashed);
@@ -221,7 +231,7 @@ export class World {
 
   upload(device, turn) {
     const held = device.held.get(device.secret);
-    const touches = (entry) => byId(held, entry)?.rev > entry.rev;
+    const touches = (entry) => isAhead(byId(held, entry), entry);
     return this.#change(
       device,
       turn,
@@ -249,6 +259,12 @@ export class World {
   async loseVault() {
     const { identity } = this.#vaults.get(this.#latestSecret);
     this.#lists.delete(identity.own.id);
+  }
+
+  restoreBackup(_, { pick }) {
+    const { id } = this.#vaults.get(this.#latestSecret).identity.own;
+    const list = this.#backups.at(-2 - pick)?.get(id);
+    if (list) this.#lists.set(id, list);
   }
 
   async deleteVault(device, turn) {
@@ -334,7 +350,10 @@ export class World {
       ({ id }) => id === entry.id,
       (after) => {
         const stored = byId(turn.before, entry);
-        const expected = transform(stored?.rev >= entry.rev ? stored : entry);
+        // If the server has gone back to an older revision, the two are combined, and neither note may be lost.
+        if (stored && isAhead(entry, stored))
+          return assert.ok(hasNote(byId(after, entry).item, stored.item.note), "change overwrites a note");
+        const expected = transform(stored ?? entry);
         assert.deepEqual(
           stateOf([byId(after, entry) ?? {}]),
           stateOf([{ id: entry.id, ...expected }]),
@@ -373,11 +392,13 @@ export class World {
       const onServer = (entries) => stateOf(entries.filter((entry) => !isMissing(entry)));
       assert.deepEqual(onServer(vault.all), onServer(stored), "does not show the server's vault");
       for (const entry of vault.missing)
-        assert.ok(byId(held, entry) && !(byId(stored, entry)?.rev >= entry.rev), "calls a stored entry missing");
+        assert.ok(isAhead(byId(held, entry), byId(stored, entry)), "calls a stored entry missing");
     }
     for (const entry of held.filter((it) => isListed(it) || (stored.length === 0 && !this.#hasNotice(secret)))) {
       const isKept = byId(vault.all, entry) || vault.all.some(({ item }) => covers(item, entry.item));
       assert.ok(isKept, "device loses an entry that the server lacks");
+      const now = byId(vault.all, entry);
+      if (now?.rev <= entry.rev) assert.ok(hasNote(now.item, entry.item.note), "device loses a note");
     }
     for (const entry of vault.entries.filter(({ item }) => item.type === "totp")) {
       const expected = new TOTP(entry.item).generate({ timestamp: NOW * 1000 });

@@ -47,7 +47,7 @@ const action = fc.oneof(
   command(4, "unlock", { withLatestSecret: fc.constantFrom(true, true, false) }),
   command(2, "connect", { isOnline: fc.constantFrom(true, true, false) }),
   command(1, "replaceSecret"),
-  command(1, "rarely", { event: fc.constantFrom("deleteVault", "loseVault") }),
+  command(2, "rarely", { event: fc.constantFrom("deleteVault", "loseVault", "restoreBackup", "restoreBackup") }),
 );
 
 const step = fc.record({

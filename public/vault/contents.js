@@ -12,6 +12,7 @@ import { Reader, compare } from "./entries.js";
 import { ApiError } from "./error.js";
 import { newUuid } from "./identity.js";
 import { findMissing } from "./missing.js";
+import { combine } from "./merge.js";
 import { nameOf, sealOld } from "./old.js";
 import { seal } from "./sealed.js";
 import { NO_LIST } from "./server.js";
@@ -147,7 +148,7 @@ export class Contents {
 
     /** @type {import("./server.js").Changes} */
     const changes = { replace: [], remove: removed, add: [] };
-    const drafts = notice ? [...put, { item: notice }] : put;
+    const drafts = [...put.map((draft) => this.#withServersChanges(draft)), ...(notice ? [{ item: notice }] : [])];
     for (const [index, entry] of (await Promise.all(drafts.map((draft) => this.#seal(format, draft)))).entries()) {
       const position = positionOf(put[index]);
       if (position === undefined) changes.add.push(entry);
@@ -156,6 +157,19 @@ export class Contents {
 
     if (drafts.length + removed.length > 0) await this.#update(await this.#send(format, list, changes), remove);
     else if (remove.length > 0) await this.forget(remove);
+  }
+
+  /**
+   * If a draft is of an entry whose latest change the server has lost, another device may have changed the server's older
+   * revision since. That change must not be overwritten.
+   * @param {Draft} draft
+   * @returns {Draft}
+   */
+  #withServersChanges(draft) {
+    const isSame = (/** @type {Entry} */ { key }) => key === draft.key;
+    const stored = this.missing.some(isSame) ? this.#stored.find(isSame) : undefined;
+    if (!stored?.item || !("issuer" in draft.item)) return draft;
+    return { ...draft, item: combine(draft.item, stored.item), rev: Math.max(draft.rev ?? 0, stored.rev + 1) };
   }
 
   /**
@@ -228,7 +242,7 @@ export class Contents {
     const dropped = new Set(givenUp.map(({ key }) => key));
     const known = [...this.oldestFirst, ...copied].filter(({ key }) => !dropped.has(key));
     const isLost = stored.length === 0 || this.missing.length > 0 || Boolean(copy?.hasMissing);
-    this.missing = findMissing(known, entries, { includesTrash: isLost });
+    this.missing = findMissing(known, entries, isLost);
     const newer = new Set(this.missing.map(({ key }) => key));
     this.#show([...entries.filter(({ key }) => !newer.has(key)), ...this.missing]);
 

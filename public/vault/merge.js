@@ -147,3 +147,16 @@ function ask(found, index) {
     suggestion: !isSameAccount || !canUpdate ? "both" : isBehind ? "keep" : "update",
   };
 }
+
+/**
+ * Combines two revisions of an entry that were changed independently. The result is `preferred`, with the higher counter,
+ * and with the other's note and tags if they fit.
+ * @param {Item} preferred
+ * @param {Item} other
+ */
+export function combine(preferred, other) {
+  const isBehind = preferred.type === "hotp" && other.type === "hotp" && preferred.counter < other.counter;
+  const item = isBehind ? { ...preferred, counter: other.counter } : preferred;
+  const annotated = annotate(item, { note: other.note, tags: other.tags });
+  return fits(annotated) ? annotated : item;
+}

@@ -13,20 +13,18 @@ import { differences, groupByKey } from "./sameness.js";
 /** @typedef {import("./entries.js").Entry} Entry */
 
 /**
- * Returns the known entries that the server lacks, or of which it has only an older revision.
+ * Returns the known entries that the server lacks, or of which it lacks a change.
  * @param {Entry[]} known what this device has shown or copied before, possibly in several revisions
  * @param {Entry[]} stored what the server has now
- * @param {{ includesTrash: boolean }} options whether the server seems to have lost entries, so that those in the trash
- * were probably not deleted on purpose either
+ * @param {boolean} isLost whether the server is already known to have lost entries. Those in the trash were then probably
+ * not deleted on purpose either.
  */
-export function findMissing(known, stored, { includesTrash }) {
-  const revisions = new Map(stored.map(({ key, rev }) => [key, rev]));
+export function findMissing(known, stored, isLost) {
+  const onServer = new Map(stored.map((entry) => [entry.key, entry]));
   /** @type {Map<string, Entry>} */
   const newer = new Map();
-  for (const entry of known) {
-    const latest = newer.get(entry.key)?.rev ?? revisions.get(entry.key) ?? -1;
-    if (entry.item && entry.rev > latest) newer.set(entry.key, entry);
-  }
+  for (const entry of known)
+    if (entry.item && isAhead(entry, newer.get(entry.key) ?? onServer.get(entry.key))) newer.set(entry.key, entry);
   if (newer.size === 0) return [];
 
   const twins = groupByKey(stored);
@@ -34,7 +32,18 @@ export function findMissing(known, stored, { includesTrash }) {
   const isStoredAnew = (/** @type {Entry} */ { item, format }) =>
     item && twins.get(item.secret)?.some((twin) => format === "old" || differences(twin.item, item).length === 0);
 
-  return [...newer.values()].filter(
-    (entry) => revisions.has(entry.key) || ((includesTrash || !isTrashed(entry)) && !isStoredAnew(entry)),
-  );
+  const absent = [...newer.values()].filter((entry) => onServer.has(entry.key) || !isStoredAnew(entry));
+  const wasPurged = (/** @type {Entry} */ entry) => isTrashed(entry) && !onServer.has(entry.key);
+  return !isLost && absent.every(wasPurged) ? [] : absent;
+}
+
+/**
+ * Returns whether a revision has a change that another lacks. Two revisions can have the same number, if a device has
+ * changed the entry again after the server went back to a backup.
+ * @param {Entry} entry
+ * @param {Entry} [other]
+ */
+function isAhead({ rev, blob, item, format }, other) {
+  if (other?.rev !== rev) return rev > (other?.rev ?? -1);
+  return format === "own" && blob !== other.blob && item && other.item && differences(other.item, item).length > 0;
 }

@@ -16,9 +16,9 @@
 import { Contents } from "./contents.js";
 import { ApiError } from "./error.js";
 import { identify } from "./identity.js";
+import { combine } from "./merge.js";
 import { same } from "./otp.js";
-import { annotate, isReadable } from "./sameness.js";
-import { fits } from "./sealed.js";
+import { isReadable } from "./sameness.js";
 
 /**
  * @typedef {import("./contents.js").Draft} Draft
@@ -117,16 +117,15 @@ function draftsFor(originals, entries) {
 }
 
 /**
- * Brings a copy up to date if another device has changed the original since it was copied. The copy keeps its key and
- * its note in any case, because somebody who has the old secret can still tamper with the originals.
+ * Brings a copy up to date if another device has changed the original since it was copied. The copy keeps its key, and
+ * also its note, because somebody who has the old secret can still tamper with the originals.
  * @param {Readable} copy
  * @param {Readable} original
  * @returns {Draft[]} nothing if the copy is up to date
  */
 function catchUp(copy, original) {
   const [newer, older] = original.rev > copy.rev ? [original, copy] : [copy, original];
-  const withBothNotes = annotate(newer.item, { note: older.item.note });
-  const item = fits(withBothNotes) ? withBothNotes : { ...newer.item, note: copy.item.note };
+  const item = combine(newer.item, older.item);
   if (same(item, copy.item) && newer.trashedOn === copy.trashedOn) return [];
   return [{ ...copy, item, rev: Math.max(original.rev, copy.rev + 1), trashedOn: newer.trashedOn }];
 }

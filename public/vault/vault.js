@@ -314,8 +314,8 @@ export class Vault {
       const keys = new Set(counted.map(({ key }) => key));
       if (this.all.some(({ key }) => !keys.has(key))) throw new InputError("not-deleted");
       const old = inFormat("old", this.all);
+      await contents.end({ type: "notice", event: "deleted" }, inFormat("own", this.all), old.length > 0);
       await contents.commit("old", { remove: old });
-      await contents.end({ type: "notice", event: "deleted" }, this.all, old.length > 0);
     });
   }
 
@@ -341,7 +341,9 @@ export class Vault {
    * @returns {Promise<{ code: string, counter: number }>}
    */
   press(entry) {
-    return this.withContents(async () => {
+    return this.withContents(async (contents) => {
+      // Upload a missing entry first, because the server may have a higher counter for it.
+      if (this.missing.includes(this.#listed(entry))) await contents.commit("own", { put: [this.#listed(entry)] });
       const now = this.#listed(entry);
       const otp = now.item;
       if (otp.type !== "hotp") throw new InputError("type");

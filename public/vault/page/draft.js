@@ -9,6 +9,7 @@ import * as gcm from "../gcm.js";
 import { IDLE_TIMEOUT_MS } from "../idle.js";
 import { dialog, query } from "./dom.js";
 import * as edit from "./edit.js";
+import { currentToken, isTokenGone } from "./lock.js";
 import { notify } from "./messages.js";
 import { session } from "./storage.js";
 
@@ -33,8 +34,8 @@ let saving = Promise.resolve();
 
 /**
  * The draft of a vault whose secret was replaced. This tab cannot encrypt it for the new secret, so it waits in memory,
- * for no longer than the vault could have stayed unlocked.
- * @type {{ successor: string, draft: Draft } | null}
+ * until the idle timeout has passed or the user signs out.
+ * @type {{ successor: string, draft: Draft, token: string | null } | null}
  */
 let inherited = null;
 
@@ -49,7 +50,7 @@ export function save(vault) {
 
   const successor = vault.ending?.successor;
   if (successor) {
-    inherited = { successor, draft: read(name) };
+    inherited = { successor, draft: read(name), token: currentToken() };
     setTimeout(() => (inherited = null), IDLE_TIMEOUT_MS);
   } else {
     // If the draft cannot be saved, only report the error, because the vault must still lock.
@@ -73,6 +74,7 @@ async function encrypt({ identity }, draft) {
 
 /** Removes the vault's draft, and returns it. @param {Vault} vault @returns {Promise<Draft | null>} */
 export async function take(vault) {
+  forgetIfSignedOut();
   const heir = inherited?.successor === vault.identity.fingerprint ? inherited : null;
   if (heir) {
     inherited = null;
@@ -128,6 +130,10 @@ async function find({ identity }) {
   return null;
 }
 
+function forgetIfSignedOut() {
+  if (inherited && isTokenGone(inherited.token)) inherited = null;
+}
+
 /** @param {string[]} all */
 function store(all) {
   drafts = all;
@@ -135,4 +141,5 @@ function store(all) {
   else session.remove("drafts");
 }
 
+for (const type of ["storage", "visibilitychange"]) addEventListener(type, forgetIfSignedOut, { capture: true });
 addEventListener("pagehide", () => store(drafts));

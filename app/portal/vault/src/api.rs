@@ -126,13 +126,18 @@ struct EntryList {
     ),
 )]
 async fn list(State(vaults): State<Vaults>, request: VaultRequest, headers: HeaderMap) -> ApiResult<Response> {
-    let Listing { version, entries } = vaults.list(&request.user).await?;
-    let tag = [(ETAG, format!("\"{version}\""))];
+    let tag = |version: &str| [(ETAG, format!("\"{version}\""))];
     // A proxy that compresses responses may mark the tag as weak, or add a suffix to it.
-    if postern_web::api::header::text(&headers, "if-none-match").contains(&version) {
-        return Ok((StatusCode::NOT_MODIFIED, tag).into_response());
+    let known = postern_web::api::header::text(&headers, "if-none-match");
+    if !known.is_empty()
+        && let Some(version) = vaults.version(&request.user).await?.filter(|version| known.contains(version))
+    {
+        return Ok((StatusCode::NOT_MODIFIED, tag(&version)).into_response());
     }
-    Ok((tag, Json(EntryList { totps: entries.into_iter().map(StoredEntry::from).collect(), version })).into_response())
+
+    let Listing { version, entries } = vaults.list(&request.user).await?;
+    let totps = entries.into_iter().map(StoredEntry::from).collect();
+    Ok((tag(&version), Json(EntryList { totps, version })).into_response())
 }
 
 /// The vault entries to add or remove.

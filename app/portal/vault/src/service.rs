@@ -94,12 +94,19 @@ impl Vaults {
         let keys = VaultKeys::new(&self.backend.lookup, user);
         let mut tx = self.backend.begin();
         let mut vault = self.repository.load(&mut tx, &keys).await?.ok_or(VaultRefusal::NoVault)?;
-        if self.needs_touch(&vault, tx.now) {
+        if self.needs_touch(&vault.original, tx.now) {
             // Ignore write conflicts: the concurrent write has already updated `last_used_at`.
             let saved = none_if_refused(self.repository.save(&mut tx, &keys, &mut vault).await).map(drop);
             self.backend.check_last_use_write(saved)?;
         }
         Ok(Listing { version: vault.version.unwrap_or_default(), entries: vault.contents.into_entries() })
+    }
+
+    /// Returns a vault's version without loading its storage pages. Returns `None` if the vault does not exist, or if
+    /// it is time for [`Self::list`] to record that the vault is in use.
+    pub async fn version(&self, user: &UserHash) -> Result<Option<String>, InternalError> {
+        let record = self.backend.get(&VaultKeys::new(&self.backend.lookup, user).vault()).await?;
+        Ok(record.filter(|record| !self.needs_touch(record, self.backend.now())).and_then(|record| record.version()))
     }
 
     /// Adds entries, creating the vault if needed. If an entry's ciphertext is already in the vault, only its name is
@@ -162,7 +169,7 @@ impl Vaults {
             let is_new = found.is_none();
             let mut vault = found.unwrap_or_else(|| Vault::empty(VaultRecord::NONE));
             let has_changed = apply(&mut vault)?;
-            if !has_changed && (is_new || !self.needs_touch(&vault, tx.now)) {
+            if !has_changed && (is_new || !self.needs_touch(&vault.original, tx.now)) {
                 return Ok(vault);
             }
             if is_new && !may_create {
@@ -252,8 +259,8 @@ impl Vaults {
 
     /// Returns whether the vault's `last_used_at` needs an update, because it is a day old or in the future. Always
     /// `false` if unused vaults are kept forever.
-    fn needs_touch(&self, vault: &Vault, now: Timestamp) -> bool {
-        let last_used_at = vault.original.last_used_at;
+    fn needs_touch(&self, record: &VaultRecord, now: Timestamp) -> bool {
+        let last_used_at = record.last_used_at;
         let latest = self.backend.time_bounds_at(now).latest;
         self.unused_ttl.is_some() && !(last_used_at..last_used_at + TOUCH_INTERVAL).contains(&latest)
     }
