@@ -288,11 +288,11 @@ def vault(**body):
     return Fixture(headers=headers, body=body)
 
 
-@functools.cache
 def ssh_key() -> str:
     return Ed25519PrivateKey.generate().public_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH).decode()
 
 
+@functools.cache
 def shares(threshold: int, count: int, **options) -> list[str]:
     body = {"secret_key": "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP", "shares": count, "threshold": threshold}
     return call("POST", "/quorum/shares", body | options)["shares"]

@@ -66,7 +66,7 @@ test("signing out hides the codes until the requester signs in again", SLOW, asy
   await page.waitForURL("/sign-in");
 
   await waiting.open();
-  await waiting.expectClosed("You have signed out");
+  await waiting.expectClosed("You are signed out");
   await page.goto("/quorum");
   await expect(page.getByRole("link", { name: "Registrar" })).toHaveCount(0);
   await visitor.signInByEmail();

@@ -29,6 +29,13 @@ pub struct Drill {
     pub started_at: Timestamp,
 }
 
+impl Drill {
+    /// Returns whether one of the custodians has made this signature of the current challenge.
+    pub(super) fn is_signed_by_custodian(&self, id: &DrillId, signature: &str) -> bool {
+        self.custodians.iter().any(|custodian| verify(&custodian.public_key, id, &self.challenge, signature))
+    }
+}
+
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct DrillCustodian {
     /// Display name; may be empty.

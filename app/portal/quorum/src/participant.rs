@@ -28,7 +28,7 @@ pub struct Participant {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Access {
     SignedIn,
-    /// The browser session has ended. The same account can continue from another one.
+    /// The browser session has ended or timed out. The same account can continue from another one.
     SignedOut,
     /// The account has expired, or was deleted, disabled or signed out everywhere.
     Revoked,
@@ -62,9 +62,12 @@ impl Participant {
     pub(crate) async fn access(&self, backend: &Backend, now: Timestamp) -> Result<Access, InternalError> {
         let Some(id) = self.actor.id else { return Ok(Access::Revoked) };
         let found = backend.get(&tables::user(id)).await?;
-        Ok(match found.filter(|user| !user.has_ended(now) && user.sign_in_epoch() == self.sign_in_epoch) {
+        let is_live = |origin| backend.settings.session_timeouts.is_live(origin, now);
+        Ok(match found.as_ref().filter(|user| !user.has_ended(now) && user.sign_in_epoch() == self.sign_in_epoch) {
             None => Access::Revoked,
-            Some(user) if self.session.is_some_and(|handle| user.session_origin(handle).is_none()) => Access::SignedOut,
+            Some(user) if self.session.is_some_and(|handle| !user.session_origin(handle).is_some_and(is_live)) => {
+                Access::SignedOut
+            }
             Some(_) => Access::SignedIn,
         })
     }

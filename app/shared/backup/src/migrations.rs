@@ -9,11 +9,12 @@ use postern_core::engine::{InternalError, RecordKey, records};
 use postern_core::model::QuorumId;
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
 use postern_core::seal::Sealer;
+use rmpv::Value;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::scratch::{ValueKind, Values};
-use super::tables::organisation_marker;
+use super::tables::{organisation_marker, quorum_session};
 
 /// All migrations, oldest first. As long as the last migration has not been released, a further change to the data
 /// layout adds its step to that migration.
@@ -28,12 +29,26 @@ const MARK_AS_ORGANISATION: Step =
     Step { uses: |key| *key == *organisation_marker(), apply: |records| records.put(&organisation_marker(), &()) };
 
 /// Removes the expiry from the quorum's drills, and from the sessions that have replaced a set of shares and so hold
-/// the new ones.
+/// the new ones. Those sessions forget who asked and why, which was kept only for the audit event.
 const KEEP_DRILLS_AND_NEW_SHARES: Step = Step {
     uses: |key| matches!(key.name(), "quorum" | "quorum-drill" | "quorum-retired"),
     apply: |records| {
         let replacements = records.read::<QuorumId>(|key| key.name() == "quorum-retired")?;
         let slots: HashSet<_> = replacements.iter().map(|(_, session)| session.to_string()).collect();
+        for (key, mut session) in records.read::<Value>(|key| key.name() == "quorum")? {
+            let Value::Map(fields) = &mut session else { continue };
+            if !slots.contains(key.slot()) {
+                continue;
+            }
+            for (name, value) in fields {
+                match name.as_str() {
+                    Some("requester") => *value = Value::Nil,
+                    Some("reason") => *value = "".into(),
+                    _ => {}
+                }
+            }
+            records.put(&quorum_session(key.slot()), &session)?;
+        }
         records
             .remove_expiry(|key| key.name() == "quorum-drill" || (key.name() == "quorum" && slots.contains(key.slot())))
     },

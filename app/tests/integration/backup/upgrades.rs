@@ -15,6 +15,7 @@ use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
 use postern_identity::accounts::{address_of, tables};
 use postern_testing::{MemoryStore, SeededEntropy};
+use serde_json::json;
 
 use crate::harness::restore::scratch;
 use crate::harness::{ADA, TestApp, masters};
@@ -148,10 +149,13 @@ async fn upgrade_from_0_7_0_makes_drills_and_new_shares_stay_even_if_they_have_j
     let app = TestApp::open().await;
     let [replacement, request] = [[1; 16], [2; 16]].map(QuorumId::from);
     let key = |slot: QuorumId, name| RecordKey::new(slot, name, KIB);
-    let expiring = [key(request, "quorum-drill"), key(replacement, "quorum"), key(request, "quorum")];
+    let expiring = [(request, "quorum-drill"), (replacement, "quorum"), (request, "quorum")];
+    let expiring = expiring.map(|(slot, name)| RecordKey::new(slot, name, KIB));
+    let session = |requester: Option<&str>, reason| json!({ "requester": requester, "reason": reason, "threshold": 2 });
+    let stored = session(Some("ada@example.org"), "Ben leaves");
     let records = &app.portal.backend.records;
     for key in &expiring {
-        records.put(key, &request, Some(EXPIRES_AT), app.now()).await.expect("a store");
+        records.put(key, &stored, Some(EXPIRES_AT), app.now()).await.expect("a store");
     }
     records.put(&key(request, "quorum-retired"), &replacement, None, app.now()).await.expect("a store");
     app.store.put(version_key(), "12".into(), None, app.now()).await.expect("a store");
@@ -163,7 +167,7 @@ async fn upgrade_from_0_7_0_makes_drills_and_new_shares_stay_even_if_they_have_j
     upgrade.finish(&scratch()).await.expect("an upgrade");
 
     let kept = records.load_each(&expiring, EXPIRES_AT).await.expect("a store");
-    assert_eq!(kept, [Some(request), Some(request), None]);
+    assert_eq!(kept, [Some(stored), Some(session(None, "")), None]);
 }
 
 #[tokio::test]

@@ -1,6 +1,8 @@
 //! The quorum session of a signed-in requester ends when the requester's access is revoked, and gives no codes
 //! while they are signed out.
 
+use std::time::Duration;
+
 use age::x25519::Identity;
 use postern_quorum::{
     NewQuorumSession, Participant, QuorumRefusal, QuorumSessionRequest, RedealRequest, SubmittedShare,
@@ -47,6 +49,18 @@ async fn reporting_an_account_as_compromised_ends_the_quorum_session_it_started(
 
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::SessionEnded));
     assert_eq!(app.quorum.progress(&session.id).await.or_refusal(), Err(QuorumRefusal::SessionEnded));
+}
+
+#[tokio::test]
+async fn codes_stop_when_the_requesters_browser_session_times_out() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    app.advance(Duration::from_mins(30));
+    let session = approved_request(&ada).await;
+
+    app.advance(Duration::from_mins(45));
+
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::SignedOut));
 }
 
 #[tokio::test]

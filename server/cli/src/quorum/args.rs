@@ -64,8 +64,14 @@ pub(super) enum DrillCommand {
     #[command(after_help = examples(&["quorum drill status $DRILL"]))]
     Status(DrillArg),
     /// Deletes the drill with its names and answers. You cannot run drills for these shares afterwards
-    #[command(after_help = examples(&["quorum drill delete $DRILL"]))]
-    Delete(DrillArg),
+    #[command(after_help = examples(&["quorum drill delete $DRILL --share-file my.share"]))]
+    Delete {
+        #[command(flatten)]
+        drill: DrillArg,
+        /// File with your share, unless the shares were replaced [default: prompt or standard input]
+        #[arg(long, value_name = "FILE")]
+        share_file: Option<PathBuf>,
+    },
 }
 
 #[derive(Debug, Args)]

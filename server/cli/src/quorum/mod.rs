@@ -251,8 +251,16 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<CommandOutput>
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/restart"), None)?;
             Ok(drill_output("A new drill has started. ", &drill))
         }
-        DrillCommand::Delete(drill) => {
-            portal.send(Method::DELETE, &format!("/drills/{}", portal.drill_id(&drill.id)?), None)?;
+        DrillCommand::Delete { drill, share_file } => {
+            let id = portal.drill_id(&drill.id)?;
+            let path = format!("/drills/{id}");
+            // The drill of replaced shares has no challenge, and needs no signature. The deletion reports other errors.
+            let mut body = json!({});
+            if let Ok(QuorumDrill { challenge, .. }) = portal.fetch(Method::GET, &path, None) {
+                let share: Share = read_secret(share_file.as_deref(), SHARE_PROMPT)?.expose().parse()?;
+                body["signature"] = DrillKey::from_share(&share).sign(&id, &challenge).into();
+            }
+            portal.send(Method::DELETE, &path, Some(&body))?;
             Ok(CommandOutput { json: json!({ "status": "deleted" }), text: "The drill was deleted.".to_owned() })
         }
         DrillCommand::Status(drill) => {

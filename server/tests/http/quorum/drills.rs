@@ -2,7 +2,7 @@
 
 use postern_quorum::{DrillKey, Share};
 use reqwest::Method;
-use serde_json::json;
+use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
@@ -30,6 +30,14 @@ async fn create_drill(client: &mut Browser, shares: &[String]) -> TestResponse {
     client
         .api_post("/quorum/drills", json!({ "prefix": shares[0].group.prefix(), "threshold": 2, "custodians": keys }))
         .await
+}
+
+/// Returns a custodian's answer to a drill, for the API.
+fn signed(drill: &Value, share: &str) -> Value {
+    let key = DrillKey::from_share(&share.parse().expect("a share"));
+    let id = drill["id"].as_str().and_then(|id| id.parse().ok()).expect("an id");
+    let signature = key.sign(&id, drill["challenge"].as_str().expect("a challenge"));
+    json!({ "public_key": key.public_key(), "signature": signature })
 }
 
 fn custodian_statuses(page: &TestResponse) -> Vec<String> {
@@ -77,7 +85,11 @@ on_each_store! {
         client.api_post(&format!("/quorum/drills/{id}/restart"), json!({})).await.expect(200);
         app.advance(401 * 86_400);
         client.api_get(&format!("/quorum/drills/{id}")).await.expect(200);
+        client.api(Method::DELETE, &format!("/quorum/drills/{id}"), json!({})).await.problem(401, "wrong");
         let page = ada.get(&drill_page.path).await;
+        assert!(page.text().contains("first answer the drill with yours"));
+        let answered = answer_drill(&mut ada, (&page, &page), &shares[0]).await;
+        let page = ada.follow(answered).await;
         ada.submit(&page, &format!("{}/delete", page.path), &[]).await.page(410, "This page was deleted");
         client.api_get(&format!("/quorum/drills/{id}")).await.problem(404, "no-drill");
         ada.get(&drill_page.path).await.page(404, "Drill not found");
@@ -98,19 +110,15 @@ on_each_store! {
             client.api_get(path).await.problem(409, "shares-replaced");
         }
         client.api_post(&format!("{drill_path}/restart"), json!({})).await.problem(409, "shares-replaced");
-        let key = DrillKey::from_share(&shares[2].parse().expect("a share"));
-        let id = drill["id"].as_str().and_then(|id| id.parse().ok()).expect("an id");
-        let signature = key.sign(&id, drill["challenge"].as_str().expect("a challenge"));
-        let answer = json!({ "public_key": key.public_key(), "signature": signature });
-        client.api_post(&format!("{drill_path}/answers"), answer).await.problem(409, "shares-replaced");
+        client.api_post(&format!("{drill_path}/answers"), signed(&drill, &shares[2])).await.problem(409, "shares-replaced");
         create_drill(&mut client, &shares).await.problem(409, "shares-replaced");
 
-        assert_eq!(client.api_delete(&drill_path).await.status, 204);
+        assert_eq!(client.api(Method::DELETE, &drill_path, json!({})).await.status, 204);
         assert_eq!(client.api(Method::DELETE, &session_path, json!({ "private": session["private"] })).await.status, 204);
     }
 
     async fn deleting_a_drill_makes_room_in_a_full_quota(backend: Backend) {
-        let app = TestApp::with(backend, &[("POSTERN_QUORUM_MAX_BYTES", "500")]).await;
+        let app = TestApp::with(backend, &[("POSTERN_QUORUM_MAX_BYTES", "1000")]).await;
         let mut client = app.browser();
         let shares = deal(&mut client, ("2", "2")).await;
         let drill = create_drill(&mut client, &shares).await.expect(200);
@@ -118,11 +126,29 @@ on_each_store! {
             create_drill(&mut client, &shares).await.problem(507, "quorum-full");
         }
 
-        client.api_delete(&format!("/quorum/drills/{}", drill["id"].as_str().expect("an id"))).await;
+        let path = format!("/quorum/drills/{}", drill["id"].as_str().expect("an id"));
+        assert_eq!(client.api(Method::DELETE, &path, signed(&drill, &shares[0])).await.status, 204);
         app.advance(60);
 
         create_drill(&mut client, &shares).await.expect(200);
         create_drill(&mut client, &shares).await.problem(507, "quorum-full");
+    }
+
+    async fn drills_leave_room_for_replacing_shares(backend: Backend) {
+        let app = TestApp::with(backend, &[("POSTERN_QUORUM_MAX_BYTES", "24000")]).await;
+        let mut client = app.browser();
+        let shares = deal(&mut client, ("2", "2")).await;
+        let custodians = vec!["11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"; 40];
+        let drill = json!({ "prefix": "K7QV3MZP", "threshold": 2, "custodians": custodians });
+        let mut statuses = Vec::new();
+        for _ in 0..8 {
+            statuses.push(client.api_post("/quorum/drills", drill.clone()).await.status);
+        }
+        assert_eq!((statuses[0], statuses[7]), (200, 507));
+
+        replace(&app, &shares[0], &shares[1]).await;
+
+        client.api_post("/quorum/sessions", json!({ "first_share": shares[0] })).await.problem(409, "shares-replaced");
     }
 
     async fn drill_creation_is_validated_and_rate_limited_per_network(backend: Backend) {

@@ -105,7 +105,11 @@ fn three_of_five_custodians_generate_a_code_across_two_instances() {
             let other_shares = include_str!("../../../../app/tests/mfa/quorum/shares.json");
             let failure = dealer.json_error(&format!("drill answer {drill}"), other_shares);
             assert_eq!(failure["error"], "This share belongs to another set of shares.");
-            assert_eq!(dealer.json(&format!("drill delete {drill}"), "")["status"], "deleted");
+            assert_eq!(dealer.json_error(&format!("drill delete {drill}"), other_shares)["type"], "urn:postern:wrong");
+            assert_eq!(
+                custodians[1].json(&format!("drill delete {drill} --share-file share"), "")["status"],
+                "deleted"
+            );
             assert_eq!(dealer.json_error(&format!("drill status {drill}"), "")["type"], "urn:postern:no-drill");
         }
         let private = format!("private{mode_flags}").replace(' ', "");

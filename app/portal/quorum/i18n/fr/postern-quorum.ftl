@@ -122,6 +122,7 @@ quorum-drill-done = Votre réponse a été enregistrée.
 quorum-delete-drill = Supprimer cet exercice
     .text = Le portail supprime alors les noms et les réponses, et le lien ne fonctionne plus pour personne. Vous ne pourrez plus lancer d’exercice pour ces parts.
     .confirm = Le supprimer pour tout le monde
+    .answer-first = Seule une personne qui détient une part peut le supprimer. Répondez donc d’abord à l’exercice avec la vôtre.
 quorum-wrong-signature = Votre réponse n’a pas été acceptée.
     .text = Quelqu’un a peut-être lancé un nouvel exercice pendant que cette page était ouverte. Répondez à nouveau.
 quorum-unknown-share = Cette part n’est pas l’une de celles que concerne cette page.

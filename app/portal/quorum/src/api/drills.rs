@@ -152,26 +152,40 @@ async fn get_drill(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiR
     Ok(drill_response(&id, quorum.drill(&id).await?))
 }
 
+/// The proof that a custodian wants a drill deleted.
+#[derive(Deserialize, ToSchema)]
+struct DeleteDrill {
+    /// Any custodian's signature of the current challenge, as for an answer. Not needed once the shares were replaced.
+    #[schema(example = "kqL1Y0nJ7cZ0fVbq3m9sP1uXw5tR8eA2dG6hK4jN0oMiUyTrEwQlZxCvBnHgFdSaPoIuYtReWqLkJhGfDsAmNg")]
+    signature: Option<String>,
+}
+
 /// Delete a group's drills
 ///
-/// Deletes the custodians' names, public keys and answers. To set up drills again, you need all the public keys.
+/// Deletes the custodians' names, public keys and answers. To set up drills again, you need all the public keys, so
+/// only a custodian can do this.
 #[utoipa::path(
     delete,
     path = "/drills/{id}",
     operation_id = "deleteDrill",
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    request_body(
+        content((DeleteDrill = "application/json"), (DeleteDrill = "application/x-www-form-urlencoded")),
+        description = "A custodian's signature.",
+    ),
     responses(
         (status = NO_CONTENT, description = "The drill was deleted."),
-        ErrorResponses<(ApiRoute, StateChange, QuorumDrillRoute, QuorumDrillChange)>,
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumDrillRoute, QuorumDrillChange, SignatureInput)>,
     ),
 )]
 async fn delete_drill(
     State(quorum): State<Quorum>,
     Extension(network): Extension<Network>,
     Path(id): Path<String>,
+    JsonOrForm(DeleteDrill { signature }): JsonOrForm<DeleteDrill>,
 ) -> ApiResult<StatusCode> {
-    quorum.delete_drill(&drill_id(&id)?, network).await?;
+    quorum.delete_drill(&drill_id(&id)?, network, &signature.unwrap_or_default()).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 

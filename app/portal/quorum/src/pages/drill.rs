@@ -1,12 +1,14 @@
 //! `/quorum/drills/{id}`: custodians prove that they still have their shares. The share is never submitted:
 //! `public/quorum/drill.js` reads it locally and sends only a signature.
 
+use std::time::Duration;
+
 use axum::extract::Path;
 use http::StatusCode;
 use postern_core::engine;
 use postern_core::model::DrillId;
 use postern_web::session::Creator;
-use postern_web::ui::page_cookie::public_flash;
+use postern_web::ui::page_cookie::{page_cookie, public_flash};
 use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +24,10 @@ use crate::service::{DrillAnswer, DrillRequest, Quorum};
 use crate::share::ShareError;
 
 const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "quorum/drill.js", SCAN_SCRIPT, SEND_SCRIPT];
+
+/// Holds a custodian's answer for a few minutes, as the proof that they may delete the drill.
+const SIGNATURE_COOKIE: &str = "postern-quorum-answer";
+const SIGNATURE_LIFETIME: Duration = Duration::from_mins(10);
 
 pub fn routes() -> Router<Quorum> {
     Router::new()
@@ -40,6 +46,10 @@ enum DrillOutcome {
 
 fn path(id: DrillId) -> String {
     action::<RestartDrill>(id)
+}
+
+fn last_signature() -> String {
+    page_cookie(SIGNATURE_COOKIE, |signature| Some(signature.to_owned())).unwrap_or_default()
 }
 
 async fn load_page(State(quorum): State<Quorum>, Path(id): Path<String>) -> UiResult {
@@ -98,7 +108,10 @@ async fn answer_drill(public_key: Text, signature: SecretText, share_set: Text) 
     let answer =
         DrillAnswer { public_key: public_key.text(), signature: signature.text(), set: share_set.text().parse().ok() };
     match quorum.answer_drill(&id, network, answer).await {
-        Ok(_) => Ok(Reply::public_flash(DrillOutcome::Answered, &path(id))),
+        Ok(_) => {
+            let reply = Reply::public_flash(DrillOutcome::Answered, &path(id));
+            Ok(reply.page_cookie(SIGNATURE_COOKIE, signature.text(), &path(id), SIGNATURE_LIFETIME))
+        }
         Err(error) => reply(&quorum, id, Some(error)).await,
     }
 }
@@ -108,7 +121,7 @@ async fn delete_drill() -> UiResult {
     let quorum = DeleteDrill::state();
     let network = client_network().await?;
     let Some(id) = path_id().await? else { return Ok(Missing::UnknownDrill.reply()) };
-    match quorum.delete_drill(&id, network).await {
+    match quorum.delete_drill(&id, network, &last_signature()).await {
         Ok(()) => Ok(Reply::public_flash(DrillOutcome::Deleted, &path(id))),
         Err(error) => reply(&quorum, id, Some(error)).await,
     }
@@ -131,7 +144,8 @@ async fn reply(quorum: &Quorum, id: DrillId, error: Option<UseCaseError>) -> UiR
     };
     let note = note.or_else(|| outcome.map(|_| NoteView::done(Message::title_only(t!("quorum-drill-done")))));
     let vault = VaultAccess::load().await?;
-    let page = view! { <DrillPage id drill note vault site=SiteInfo::current() /> };
+    let may_delete = drill.is_signed_by_custodian(&id, &last_signature());
+    let page = view! { <DrillPage id drill note vault may_delete site=SiteInfo::current() /> };
     Ok(Reply::page(t!("quorum-drill-title"), SCRIPTS, page).status(status.unwrap_or_default()))
 }
 
@@ -141,6 +155,9 @@ pub fn DrillPage(
     drill: Drill,
     note: Option<NoteView>,
     vault: Option<VaultAccess>,
+    /// Whether this browser has just answered the drill.
+    #[prop(optional)]
+    may_delete: bool,
     site: SiteInfo,
 ) -> impl IntoView {
     let Drill { prefix, purpose, threshold, custodians, challenge, started_at } = drill;
@@ -154,6 +171,11 @@ pub fn DrillPage(
     let size = custodians.len();
     let rows = (1..).zip(custodians).map(|(index, custodian)| view! { <AnswerRow index custodian now /> });
     let rows = rows.collect_view();
+    let delete = if may_delete {
+        view! { <ButtonForm once=true action=paths::delete_drill(id) label=t!("quorum-delete-drill", "confirm") kind=Kind::Danger /> }.into_any()
+    } else {
+        view! { <p class="quiet">{t!("quorum-delete-drill", "answer-first")}</p> }.into_any()
+    };
 
     view! {
         <CardPage class="quorum-card">
@@ -181,7 +203,7 @@ pub fn DrillPage(
             </div>
             <Disclosure summary=t!("quorum-delete-drill")>
                 <p class="quiet">{t!("quorum-delete-drill", "text")}</p>
-                <ButtonForm once=true action=paths::delete_drill(id) label=t!("quorum-delete-drill", "confirm") kind=Kind::Danger />
+                {delete}
             </Disclosure>
         </CardPage>
     }

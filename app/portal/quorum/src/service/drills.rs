@@ -6,6 +6,7 @@ use postern_core::model::{DrillId, Network, QuorumId};
 
 use super::Quorum;
 use super::limits::{DAILY_DRILL_LIMIT, DRILL_LIMIT};
+use super::quota::Allowance;
 use crate::deal::{MAX_NAME_CHARS, parse_label, validate_threshold};
 use crate::drill::{self, Drill, DrillCustodian};
 use crate::error::{QuorumRefusal, Result};
@@ -50,7 +51,7 @@ impl Quorum {
         // Neither of these two limits may be used up by a request that the other one refuses.
         let key = tables::drill(&id);
         self.peek_network_limit(&DAILY_DRILL_LIMIT, network).await?;
-        self.reserve(&key, &drill).await?;
+        self.reserve(&key, &drill, Allowance::Drill).await?;
         self.check_network_limit(&DAILY_DRILL_LIMIT, network).await?;
 
         self.backend.records.create(&key, &drill, None, now).await?;
@@ -64,16 +65,22 @@ impl Quorum {
     /// Fails with `NoDrill` if there is no drill, and with `Retired` if its shares were replaced.
     async fn require_drill(&self, found: Option<Drill>) -> Result<Drill> {
         let drill = found.ok_or(QuorumRefusal::NoDrill)?;
-        let keys: Vec<_> = drill.custodians.iter().map(|custodian| custodian.public_key.clone()).collect();
-        let is_retired = self.are_keys_retired(&drill.prefix, drill.threshold, &keys).await?;
-        if is_retired { Err(QuorumRefusal::Retired.into()) } else { Ok(drill) }
+        if self.is_drill_retired(&drill).await? { Err(QuorumRefusal::Retired.into()) } else { Ok(drill) }
     }
 
-    pub(crate) async fn delete_drill(&self, id: &DrillId, network: Network) -> Result<()> {
+    async fn is_drill_retired(&self, drill: &Drill) -> Result<bool> {
+        let keys: Vec<_> = drill.custodians.iter().map(|custodian| custodian.public_key.clone()).collect();
+        Ok(self.are_keys_retired(&drill.prefix, drill.threshold, &keys).await?)
+    }
+
+    /// Deletes a drill for a custodian, who proves themselves with their `signature` of the current challenge. The link
+    /// alone is enough only once the shares were replaced, because the drill cannot be set up again.
+    pub(crate) async fn delete_drill(&self, id: &DrillId, network: Network, signature: &str) -> Result<()> {
         self.check_network_limit(&DRILL_LIMIT, network).await?;
         let key = tables::drill(id);
-        if !self.backend.exists(&key).await? {
-            return Err(QuorumRefusal::NoDrill.into());
+        let drill = self.backend.get(&key).await?.ok_or(QuorumRefusal::NoDrill)?;
+        if !drill.is_signed_by_custodian(id, signature) && !self.is_drill_retired(&drill).await? {
+            return Err(QuorumRefusal::WrongSignature.into());
         }
         Ok(self.backend.remove(&key).await?)
     }

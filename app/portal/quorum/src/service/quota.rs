@@ -21,16 +21,31 @@ pub(super) const DEFAULT_MAX_BYTES: u64 = 64 << 20;
 /// Measuring scans the store, so a full quota must not let visitors cause a scan with every request.
 const RECOUNT_LIMIT: Window = Window::new(1, Duration::from_mins(1));
 
+/// How many quarters of the quota a record may fill. Replacing shares takes access away, so drills must not use up the
+/// room for it, and strangers must not use up the room of accounts.
+#[derive(Clone, Copy)]
+pub(super) enum Allowance {
+    Drill = 2,
+    VisitorsShares = 3,
+    AccountsShares = 4,
+}
+
 impl Quorum {
     /// Counts `record` against the quota, before it is written. Fails with `StorageFull` if it does not fit.
-    pub(super) async fn reserve<T: Serialize + Sync>(&self, key: &RecordKey<T>, record: &T) -> Result<()> {
+    pub(super) async fn reserve<T: Serialize + Sync>(
+        &self,
+        key: &RecordKey<T>,
+        record: &T,
+        allowance: Allowance,
+    ) -> Result<()> {
+        let limit = self.max_bytes / 4 * allowance as u64;
         let bytes = (self.backend.records.seal(key, record)?.len() as u64).cast_signed();
-        if self.add_to_usage(bytes, self.max_bytes).await?.is_some() {
+        if self.add_to_usage(bytes, limit).await?.is_some() {
             return Ok(());
         }
         if let Count::Within(_) = self.backend.count(&tables::recounts(), &RECOUNT_LIMIT, self.now()).await? {
             self.recount().await?;
-            if self.add_to_usage(bytes, self.max_bytes).await?.is_some() {
+            if self.add_to_usage(bytes, limit).await?.is_some() {
                 return Ok(());
             }
         }

@@ -8,6 +8,7 @@ use postern_core::model::{Network, QuorumId, Secret};
 use postern_core::port::{WorkOrder, WorkPriority};
 
 use super::limits::{REQUEST_FORM_LIMIT, SHARE_SUBMISSION_LIMIT};
+use super::quota::Allowance;
 use super::{NewQuorumSession, Quorum, QuorumSessionRequest};
 use crate::deal::{ShareSet, create_shares, validate_threshold};
 use crate::drill::DrillKey;
@@ -76,6 +77,11 @@ impl Quorum {
             Redeal { new_shares: Some(stored), .. } => stored,
             redeal => self.create_new_shares(id, network, private_key, redeal).await?,
         };
+
+        // Take the lock first. A session with new shares never expires, so the loser of a race must not store any.
+        if !self.claim_retirement(&session.group, id).await? {
+            return Err(QuorumRefusal::Retired.into());
+        }
         let session = self
             .update_session(id, |session| {
                 session.store_new_shares(&new_shares);
@@ -84,13 +90,7 @@ impl Quorum {
             .await?;
 
         self.retire(id, network, &session).await?;
-        let winner = self.retired_by(session.group.set_id()).await?;
-        if winner != Some(*id) {
-            // Another session has won a race, or is about to. Let these new shares expire with their request, unless the
-            // other session may still fail.
-            if winner.is_some() {
-                self.backend.records.put(&tables::session(id), &session, Some(session.expires_at), self.now()).await?;
-            }
+        if self.retired_by(session.group.set_id()).await? != Some(*id) {
             return Err(QuorumRefusal::Retired.into());
         }
         // The record now stays for good, and only the audit event needed to know who asked and why.
@@ -126,7 +126,8 @@ impl Quorum {
         let order = WorkOrder::new(WorkPriority::Creation, network);
         let (session, old_keys, new_shares) = self.backend.blocking_pool.execute(order, split).await??;
 
-        self.reserve(&tables::session(id), &session).await?;
+        let allowance = if session.requester.is_some() { Allowance::AccountsShares } else { Allowance::VisitorsShares };
+        self.reserve(&tables::session(id), &session, allowance).await?;
         self.link_drill_keys(&session.group, &old_keys).await?;
         Ok(new_shares)
     }

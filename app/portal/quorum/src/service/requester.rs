@@ -109,11 +109,13 @@ impl Quorum {
         self.check_requester(&session).await?;
         self.authenticate(id, &session, network, private_key).await?;
 
+        // New shares are of no use if another session has replaced the old ones after this one was interrupted.
+        let has_lost = self.retired_by(session.group.set_id()).await?.is_some_and(|winner| winner != *id);
         let key = tables::session(id);
         self.backend
             .transact(async |tx| {
                 let Some(current) = tx.get(&key).await? else { return tx.rollback_with(()) };
-                if current.has_new_shares() {
+                if current.has_new_shares() && !has_lost {
                     return Err(QuorumRefusal::SessionEnded.into());
                 }
                 tx.delete(&key);

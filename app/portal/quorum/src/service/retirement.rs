@@ -34,7 +34,7 @@ impl Quorum {
     /// Returns whether shares are retired, if the portal knows only their prefix and their public drill keys.
     ///
     /// Anybody can imitate a prefix, and a custodian can build a set of their own around their share. So the shares
-    /// count as retired only if `threshold` of them have approved the same replacement.
+    /// count as retired only if `threshold` of them have approved a replacement.
     pub(super) async fn are_keys_retired(
         &self,
         prefix: &str,
@@ -43,19 +43,21 @@ impl Quorum {
     ) -> Result<bool, InternalError> {
         let keys: Vec<_> = keys.iter().unique().map(|key| tables::set_of_drill_key(prefix, key)).collect();
         let approvals = self.backend.records.load_each(&keys, self.now()).await?.into_iter().flatten().counts();
+        let mut retired = 0;
         for (set, count) in approvals {
-            if count >= threshold.into() && self.retired_by(set).await?.is_some() {
-                return Ok(true);
-            }
+            retired += self.retired_by(set).await?.map_or(0, |_| count);
         }
-        Ok(false)
+        Ok(retired >= threshold.into())
     }
 
     /// Prepares [`Self::are_keys_retired`]. This has no effect until the shares are retired.
     pub(super) async fn link_drill_keys(&self, group: &Group, keys: &[String]) -> Result<()> {
         for key in keys {
             let link = tables::set_of_drill_key(&group.prefix(), key);
-            self.backend.records.put(&link, &group.set_id(), None, self.now()).await?;
+            // A key stays retired. Otherwise its custodian could revive the drills with a set of their own.
+            if !self.are_keys_retired(&group.prefix(), 1, std::slice::from_ref(key)).await? {
+                self.backend.records.put(&link, &group.set_id(), None, self.now()).await?;
+            }
         }
         Ok(())
     }
@@ -75,7 +77,7 @@ impl Quorum {
     ///
     /// Two sessions may race to revoke the same shares, and only the winner should write an audit event. This needs a
     /// lock, because on Redis Cluster one transaction cannot write both the audit event and the revocation.
-    async fn claim_retirement(&self, group: &Group, id: &QuorumId) -> Result<bool> {
+    pub(super) async fn claim_retirement(&self, group: &Group, id: &QuorumId) -> Result<bool> {
         let key = tables::redeal_claim(group);
         let expires_at = self.backend.time_bounds().latest + CLAIM_LIFETIME;
         self.backend.records.write(&key, Expect::Absent, id, Some(expires_at), self.now()).await?.ignore_conflict();

@@ -115,6 +115,7 @@ async fn run(threshold: usize, steps: &[Step]) -> BTreeSet<Milestone> {
 }
 
 #[test]
+#[expect(clippy::disallowed_methods, reason = "the test has its own default for proptest's variable")]
 fn everybody_is_told_the_truth_after_every_step_of_a_random_history() {
     let defaults = ProptestConfig::default();
     let cases = if std::env::var_os("PROPTEST_CASES").is_some() { defaults.cases } else { DEFAULT_CASES };
