@@ -33,6 +33,16 @@ test("two accounts that share a key both stay, however often their file is impor
   assert.deepEqual(itemsOf(vault), [AZURE, OFFICE]);
 });
 
+test("file that has one token twice gives one entry with the higher counter", async () => {
+  const later = { ...TOKEN, counter: 9 };
+
+  for (const items of [
+    [TOKEN, later],
+    [later, TOKEN],
+  ])
+    assert.deepEqual(itemsOf(await vaultWith(items)), [later]);
+});
+
 test("each difference is named, and the suggestion loses nothing", async () => {
   const cases = [
     [OFFICE, AZURE, ["name"], "both"],

@@ -76,17 +76,19 @@ const without = (item, losses) => losses.reduce((rest, kind) => checkItem({ ...r
 /** @param {Aspect[]} aspects */
 const beyondAnnotations = (aspects) => aspects.filter((aspect) => !ANNOTATIONS.some((it) => it === aspect));
 
-/** Combines the items that differ at most in their annotations, as far as those fit. @param {Item[]} items */
+/** Returns whether two entries that differ in these aspects are states of one account. @param {Aspect[]} aspects */
+const isOneAccount = (aspects) => beyondAnnotations(aspects).every((aspect) => aspect === "counter");
+
+/** Combines the items that differ at most in their annotations and counters, as far as those fit. @param {Item[]} items */
 function withoutRepeats(items) {
   /** @type {Item[]} */
   const distinct = [];
   for (const item of items) {
     const position = distinct.findIndex(
-      (it) =>
-        it.secret === item.secret && beyondAnnotations(differences(it, item)).length === 0 && fits(annotate(it, item)),
+      (it) => it.secret === item.secret && isOneAccount(differences(it, item)) && fits(annotate(it, item)),
     );
     const earlier = distinct[position];
-    if (earlier) distinct[position] = annotate(earlier, item);
+    if (earlier) distinct[position] = combine(annotate(earlier, item), item);
     else distinct.push(item);
   }
   return distinct;
@@ -137,7 +139,7 @@ function updated({ entry: { item: known }, item, aspects }) {
 function ask(found, index) {
   const { entry, item, aspects } = found;
   const canUpdate = entry.format === "own" && fits(updated(found));
-  const isSameAccount = beyondAnnotations(aspects).every((aspect) => aspect === "counter") || item.type === "share";
+  const isSameAccount = isOneAccount(aspects) || item.type === "share";
   const isBehind = item.type === "hotp" && entry.item.type === "hotp" && item.counter < entry.item.counter;
 
   return {

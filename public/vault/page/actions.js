@@ -89,7 +89,7 @@ function describe(error) {
   if (error instanceof ApiError && error.kind === "account-required")
     return notify(error.kind, {}, { name: "sign-in" });
   if (error instanceof InputError) return notify(messageKey(error.code), error.slots);
-  if (error instanceof Conflict) return notify("conflict");
+  if (error instanceof Conflict) return notify(error.gone ? "gone" : "conflict");
   if (error instanceof Ended) return notify(`ended-${error.event}`);
   if (error instanceof ApiError)
     return notify(error.kind === "refused" ? "failed" : error.kind, { span: span(error.wait ?? 60) });

@@ -1,6 +1,5 @@
 // @ts-check
 /** Names the differences between new entries and those with the same key in the vault, and lets the user choose. */
-import { nameOf } from "../imports/outcome.js";
 import { copyOf, query } from "./dom.js";
 import { text } from "./messages.js";
 
@@ -48,6 +47,9 @@ export class Questions {
     this.#fields[0]?.focus();
   }
 }
+
+/** Returns the whole name, because two names may differ only at their end. @param {import("../otp.js").Fields} item */
+const nameOf = ({ issuer, account }) => [issuer, account].filter(Boolean).join(": ");
 
 /** Selects an option, if the field has it. @param {HTMLSelectElement} field @param {string} choice */
 function choose(field, choice) {

@@ -22,9 +22,10 @@ import { ask } from "./unlock.js";
 export async function explainEnding(ended, enter) {
   const { event, fingerprint } = ended;
   const hasRemnant = (await copies.fingerprints()).includes(fingerprint);
-  if (event === "deleted") noteDeleted();
+  const isGone = event === "deleted" && !hasRemnant;
+  if (isGone) noteDeleted();
   clearSecret("open");
-  showCard(event === "deleted" ? "begin" : "secret");
+  showCard(isGone ? "begin" : "secret");
   focusCard();
 
   // Ask for the secret again, because these buttons stay on the locked page, where anybody could press them later.

@@ -42,7 +42,11 @@ export function onSecret(name, fn) {
     await fn(secret);
   }
 
-  onSubmit(name, () => run(() => fn(field.value), field));
+  onSubmit(name, () => {
+    const typed = field.value;
+    // An earlier action that unlocks the vault clears the field, and this secret is then no longer needed.
+    void run(() => (typed !== "" && field.value === "") || fn(typed), field);
+  });
   query(HTMLElement, '[data-press="scan-id"]', formOf(name)).addEventListener("click", () => run(scanSecret));
   toggleOf(name).addEventListener("click", () => setVisible(name, field.type === "password"));
   field.addEventListener("input", clearLater);

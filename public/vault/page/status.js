@@ -1,10 +1,12 @@
 // @ts-check
 /** The notices that stay for as long as the page shows something else than the server's vault. */
 import { confirm } from "./confirm.js";
-import { onPress, query } from "./dom.js";
+import { onPress, query, showOnly } from "./dom.js";
 import { notify, text } from "./messages.js";
+import { isOn } from "./offline.js";
 import { listNames } from "./row.js";
 import { vault, withUnlock, withVault } from "./session.js";
+import { askBeforeLeaving } from "./tab.js";
 
 /** @typedef {import("../vault.js").Vault} Vault */
 
@@ -19,6 +21,14 @@ export function render(open) {
   missingNotice.hidden = missing.length === 0;
   setText(query(HTMLElement, "[data-count]", missingNotice), open ? text("missing", { n: missing.length }) : "");
   setText(query(HTMLElement, "[data-names]", missingNotice), listNames(missing));
+  if (missing.length > 0) void isOn().then(warnIfOnlyInTab);
+  else askBeforeLeaving(false);
+}
+
+/** Without an offline copy, the missing entries exist only in this tab's memory. @param {boolean} hasCopy */
+function warnIfOnlyInTab(hasCopy) {
+  showOnly(missingNotice, "data-if-offline", hasCopy ? "yes" : "no");
+  askBeforeLeaving(!hasCopy && !missingNotice.hidden);
 }
 
 /** Leaves an unchanged text alone, or screen readers would read it out again. @param {Element} el @param {string} next */

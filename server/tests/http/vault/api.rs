@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use postern_core::port::Key;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
-use testkit::app::{Backend, TestApp};
+use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::{on_each_store, wait};
 

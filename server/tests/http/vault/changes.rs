@@ -2,7 +2,7 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use testkit::app::{Backend, TestApp};
+use testkit::app::TestApp;
 use testkit::on_each_store;
 
 use super::api::{HASH, TOTPS, VaultClient};

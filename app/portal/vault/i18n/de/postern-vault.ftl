@@ -66,7 +66,7 @@ vault-offline = Auf diesem Gerät offline nutzen
     .text = Dieser Browser behält eine verschlüsselte Kopie Ihres Tresors, bis Sie sich abmelden.
 vault-lock = Tresor sperren
 vault-unlock = Entsperren Sie Ihren Tresor
-    .text = Geben Sie den Geheimcode ein, den Sie beim Erstellen Ihres Tresors gespeichert haben.
+    .text = Geben Sie den Geheimcode ein, den Sie gespeichert haben.
     .submit = Entsperren
     .sign-in = Anmelden und einen Passkey verwenden
     .passkey = Stattdessen den Passkey verwenden
@@ -483,7 +483,6 @@ vault-note-failed = Etwas ist schiefgegangen.
     .text = Laden Sie die Seite neu und versuchen Sie es noch einmal.
 vault-step-up = In neuem Tab bestätigen
 vault-has-copy = Dieser Browser hat eine Offline-Kopie.
-    .remove = Kopie entfernen
 vault-copy-from = Sie sehen eine Kopie vom { $time }, die sich nicht bearbeiten lässt.
     .undated = Sie sehen eine frühere Kopie, die sich nicht bearbeiten lässt.
 vault-remnant = Dieses Gerät hat noch eine Offline-Kopie des Tresors.
@@ -501,6 +500,7 @@ vault-missing =
        *[other] Dieses Gerät hat { $count } Einträge, die auf dem Server fehlen:
     }
     .text = Laden Sie das Fehlende hoch, sofern Sie nicht auf einem anderen Gerät etwas gelöscht oder Ihren Geheimcode ersetzt haben.
+    .only-in-tab = Nur dieser Tab hat das Fehlende. Es geht verloren, wenn der Tresor gesperrt oder die Seite neu geladen wird.
     .upload = Auf den Server hochladen
 vault-questions = Ihr Tresor hat die Einrichtungsschlüssel dieser Einträge schon. Wählen Sie, was mit den Unterschieden geschehen soll.
     .for-all = Für alle wählen

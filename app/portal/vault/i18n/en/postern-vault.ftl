@@ -66,7 +66,7 @@ vault-offline = Use offline on this device
     .text = This browser keeps an encrypted copy of your vault until you sign out.
 vault-lock = Lock vault
 vault-unlock = Unlock your vault
-    .text = Enter the secret that you saved when you created your vault.
+    .text = Enter the vault secret that you have saved.
     .submit = Unlock
     .sign-in = Sign in and use a passkey
     .passkey = Use your passkey instead
@@ -484,7 +484,6 @@ vault-note-failed = Something went wrong.
     .text = Reload the page and try again.
 vault-step-up = Confirm in a new tab
 vault-has-copy = This browser keeps an offline copy.
-    .remove = Remove the copy
 vault-copy-from = You’re seeing a copy from { $time }, which you can’t edit.
     .undated = You’re seeing an earlier copy, which you can’t edit.
 vault-remnant = This device still has an offline copy of the vault.
@@ -502,6 +501,7 @@ vault-missing =
        *[other] This device has { $count } entries that are missing on the server:
     }
     .text = Upload what is missing, unless you deleted it or replaced your secret on another device.
+    .only-in-tab = Only this tab has what is missing. It will be lost when the vault locks or the page reloads.
     .upload = Upload to the server
 vault-questions = Your vault already has the setup keys of these entries. Choose what to do about the differences.
     .for-all = Choose for all of them

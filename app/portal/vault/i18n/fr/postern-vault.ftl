@@ -66,7 +66,7 @@ vault-offline = Utiliser hors ligne sur cet appareil
     .text = Ce navigateur garde une copie chiffrée de votre coffre jusqu’à votre déconnexion.
 vault-lock = Verrouiller le coffre
 vault-unlock = Déverrouillez votre coffre
-    .text = Saisissez le code secret que vous avez enregistré en créant votre coffre.
+    .text = Saisissez le code secret que vous avez enregistré.
     .submit = Déverrouiller
     .sign-in = Se connecter et utiliser une clé d’accès
     .passkey = Utiliser plutôt votre clé d’accès
@@ -483,7 +483,6 @@ vault-note-failed = Une erreur s’est produite.
     .text = Rechargez la page et réessayez.
 vault-step-up = Confirmer dans un nouvel onglet
 vault-has-copy = Ce navigateur garde une copie hors ligne.
-    .remove = Retirer la copie
 vault-copy-from = Vous consultez une copie du { $time }, qui n’est pas modifiable.
     .undated = Vous consultez une copie antérieure, qui n’est pas modifiable.
 vault-remnant = Cet appareil a encore une copie hors ligne du coffre.
@@ -501,6 +500,7 @@ vault-missing =
        *[other] Cet appareil a { $count } entrées qui manquent sur le serveur :
     }
     .text = Envoyez ce qui manque, sauf si vous l’avez supprimé ou si vous avez remplacé votre code secret sur un autre appareil.
+    .only-in-tab = Seul cet onglet a ce qui manque. Tout sera perdu au verrouillage du coffre ou au rechargement de la page.
     .upload = Envoyer au serveur
 vault-questions = Votre coffre contient déjà les clés de configuration de ces entrées. Choisissez que faire des différences.
     .for-all = Choisir pour toutes

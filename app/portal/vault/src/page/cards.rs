@@ -106,7 +106,7 @@ fn SecretCard(viewer: Viewer) -> impl IntoView {
             </p>
             <p class="vault-aside" data-if-offline="yes" hidden=true>
                 {t!("vault-has-copy")}" "
-                <VaultButton press="remove-from-browser" label=t!("vault-has-copy", "remove") kind=Kind::Quiet />
+                <VaultButton press="remove-from-browser" label=t!("vault-not-yours", "remove") kind=Kind::Quiet />
             </p>
         </section>
     }

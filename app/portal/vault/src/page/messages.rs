@@ -157,6 +157,7 @@ fn entry_notes() -> Vec<NamedMessage> {
         ("added-share", Done, message!("vault-note-added-share")),
         ("conflict", Wait, message!("vault-note-conflict")),
         ("edit-conflict", Wait, Message::new(t!("vault-note-conflict"), t!("vault-note-conflict", "editing"))),
+        line("gone", Wait, t!("vault-note-edit-deleted")),
         ("edit-deleted", Wait, message!("vault-note-edit-deleted")),
         ("differs", Info, message!("vault-note-differs")),
         ("secret", Refused, message!("vault-note-no-key")),

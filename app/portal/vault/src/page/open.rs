@@ -32,6 +32,7 @@ fn Notices() -> impl IntoView {
             <div class="dialog-warning" role="status" data-missing="" hidden=true>
                 <p><strong data-count=""></strong>" "<span translate="no" data-names=""></span></p>
                 <p>{t!("vault-missing", "text")}</p>
+                <p data-if-offline="no" hidden=true>{t!("vault-missing", "only-in-tab")}</p>
                 <p class="actions">
                     <VaultButton press="upload-missing" label=t!("vault-missing", "upload") kind=Kind::Outlined />
                     <VaultButton press="discard-missing" label=t!("vault-discard", "confirm") kind=Kind::Outlined />
