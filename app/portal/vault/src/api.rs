@@ -204,8 +204,8 @@ struct GivenChanges {
     replace: Vec<PlacedEntry>,
     /// The positions of the entries to remove, counted from 0.
     #[serde(default)]
-    #[schema(max_items = 1000, example = json!([]))]
-    remove: Vec<u16>,
+    #[schema(value_type = Vec<u16>, max_items = 1000, maximum = 999, example = json!([]))]
+    remove: Vec<Position>,
     /// The entries to append.
     #[serde(default)]
     #[schema(max_items = 1000, example = json!([{ "enc_secret": "8rBiAZ5WvqVUtaDQnN9mJn", "name": "Shop" }]))]
@@ -217,10 +217,19 @@ struct GivenChanges {
 #[schema(as = PlacedVaultEntry)]
 struct PlacedEntry {
     /// The position of the entry to replace, counted from 0.
-    #[schema(maximum = 999, example = 0)]
-    position: u16,
+    #[schema(value_type = u16, maximum = 999, example = 0)]
+    position: Position,
     /// The new entry.
     entry: NewEntry,
+}
+
+#[derive(Deserialize)]
+struct Position(#[serde(deserialize_with = "required_integer")] u64);
+
+impl From<Position> for usize {
+    fn from(Position(position): Position) -> Self {
+        position.try_into().unwrap_or(Self::MAX)
+    }
 }
 
 /// The vault after the change.

@@ -37,6 +37,7 @@ fn AddDialog() -> impl IntoView {
     view! {
         <Dialog name="add" title=t!("vault-add")>
             <ScriptForm action="add">
+                <Questions />
                 <Field
                     id="add-key"
                     label=t!("vault-key")
@@ -61,7 +62,6 @@ fn AddDialog() -> impl IntoView {
                         <p class="hint" id="add-old-hint">{t!("vault-open2fa-format-hint")}</p>
                     </div>
                 </SettingFields>
-                <Questions />
                 <DialogActions><Submit label=t!("vault-add", "short") /></DialogActions>
             </ScriptForm>
         </Dialog>
