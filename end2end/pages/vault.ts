@@ -181,6 +181,13 @@ export class VaultPage extends BasePage {
     await this.page.evaluate(() => Object.defineProperty(document, "hidden", { value: true, configurable: true }));
   }
 
+  async resumeBackgroundChecks() {
+    await this.page.evaluate(() => {
+      Reflect.deleteProperty(document, "hidden");
+      document.dispatchEvent(new Event("visibilitychange"));
+    });
+  }
+
   async expectLocked() {
     await expect(this.page.locator(".vault-card:visible")).toBeVisible();
     await expect(this.page.locator("li.vault-row")).toHaveCount(0);

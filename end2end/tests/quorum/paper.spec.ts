@@ -55,6 +55,8 @@ async function codeOf(requester: Visitor, custodian: Visitor, first: string, sec
 
   const approval = await openRequest(custodian, link);
   await requester.quorumRequest.navigate(() => approval.approve(second));
+  // The custodian's page reloads itself once the shares were used, which would interrupt its next navigation.
+  await expect(custodian.page.locator(`#live[data-shown*='"complete":true']`)).toBeAttached();
 
   return new QuorumSessionPage(requester.page, requester.monitor, link).shownCode();
 }

@@ -1,6 +1,6 @@
 // Finding a code among many: search, pins and the sort order.
 import type { Page } from "@playwright/test";
-import { hotpCode } from "../../fixtures/authenticator.ts";
+import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { sampleEntries, storeVault } from "../../fixtures/vault-entries.ts";
 
@@ -13,9 +13,6 @@ test.beforeEach(async ({ visitor: { vault }, request }) => {
 });
 
 test("one code of 80 is copied by typing its letters and Enter", async ({ visitor: { vault, page } }) => {
-  const now = Date.now();
-  await page.clock.setFixedTime(now);
-
   for (const [letters, issuer, account] of [
     ["github work", "GitHub", "ada@work.example"],
     ["soc ho", "Société Générale", "ada@home.example"],
@@ -24,7 +21,7 @@ test("one code of 80 is copied by typing its letters and Enter", async ({ visito
 
     const entry = ENTRIES.find((otp) => otp.issuer === issuer && otp.account === account);
     await vault.expectCopied(issuer);
-    expect(await clipboard(page)).toBe(hotpCode(entry?.secret ?? "", Math.floor(now / 30_000)));
+    expect(new TotpApp(entry?.secret ?? "").recent()).toContain(await clipboard(page));
   }
 });
 

@@ -131,12 +131,15 @@ test(
     await vault.openWith(id);
     await expect(page.getByRole("button", { name: "All entries 1000" })).toBeVisible();
     await expect(vault.rows.first().locator("[data-code]")).toHaveText(/\d/);
+    // A check would tell the page that its clock is ahead.
+    await vault.stopBackgroundChecks();
     const ticked = await changedRows(page, () => page.clock.runFor(30_000));
     expect(ticked, "rows whose codes changed").toBeGreaterThan(2);
     expect(ticked).toBeLessThan(50);
     expect(await vault.rows.count()).toBeLessThan(200);
 
     await page.clock.setSystemTime(Date.now());
+    await vault.resumeBackgroundChecks();
     const search = page.getByRole("searchbox");
     await search.pressSequentially("service 73");
     await expect(page.getByRole("heading", { name: "Found 20 of 1000" })).toBeVisible();

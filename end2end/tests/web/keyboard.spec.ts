@@ -207,6 +207,8 @@ test.describe("with scripts", () => {
       await enters(button("Add entry"));
       await type("Setup key", "otpauth://totp/Shop:ada?secret=GEZDGNBVGY3TQOJQ&issuer=Shop");
       await page.keyboard.press("Enter");
+      await expect(page.getByLabel("What to do with Shop: ada")).toBeFocused();
+      await enters(button("Add"));
       await vault.expectStatus("Added");
 
       await enters(button("Next code for Bank"));
