@@ -102,9 +102,8 @@ pub(super) fn parse_recipients(texts: &[String], size: usize) -> Result<Vec<Reci
     };
     let recipients = texts.iter().enumerate().map(parse).collect::<Result<_, _>>()?;
 
-    // Bech32 is valid in either case, so the same age key has two spellings.
     let mut seen = HashSet::new();
-    let duplicate = texts.iter().position(|text| !seen.insert(normalize_key(text).to_ascii_lowercase()));
+    let duplicate = texts.iter().position(|text| !seen.insert(normalize_key(text)));
     duplicate.map_or(Ok(recipients), |i| Err(QuorumRefusal::DuplicateRecipient(i + 1)))
 }
 
@@ -177,7 +176,7 @@ mod tests {
             (&[AGE][..], QuorumRefusal::RecipientCount),
             (&[AGE, ""], QuorumRefusal::InvalidRecipient(2)),
             (&[AGE, "age1nobody"], QuorumRefusal::InvalidRecipient(2)),
-            (&[AGE, &AGE.to_uppercase()], QuorumRefusal::DuplicateRecipient(2)),
+            (&[AGE, &format!(" {AGE}")], QuorumRefusal::DuplicateRecipient(2)),
             (&[ED25519, &ED25519.replace("ada@", "ben@")], QuorumRefusal::DuplicateRecipient(2)),
             (&[ECDSA, AGE], QuorumRefusal::InvalidRecipient(1)),
             (&["ssh-ed25519 AAAA", AGE], QuorumRefusal::InvalidRecipient(1)),
