@@ -17,8 +17,6 @@ use postern_tasks::Tasks;
 use postern_web::api::ApiRouter;
 use postern_web::ui::{Site, SiteOrganisation};
 
-pub(crate) const UPLOAD_PATHS: [&str; 0] = [];
-
 /// Empty, because this build has no listeners besides the portal's own.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Listeners {}

@@ -9,7 +9,6 @@ use postern_admin::status_api::Process;
 use postern_app::Services;
 use postern_cli::{OrganisationServices, launch};
 use postern_config::Config;
-pub(crate) use postern_console::UPLOAD_PATHS;
 use postern_edge::network::Proxies;
 use postern_listener::bind_error;
 use postern_organisation::ldap::{LdapReader, ReadLimits};

@@ -143,7 +143,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
         .merge(operators.map(postern_admin::status_api::routes).unwrap_or_default())
         .merge(health::routes(health));
     let mut large_body_paths = routes.large_body_paths().to_vec();
-    large_body_paths.extend(organisation::UPLOAD_PATHS.map(String::from));
+    large_body_paths.extend(postern_web::ui::upload_paths());
 
     let mut openapi = Description::new(config.public_origin.as_str());
     let routes = openapi

@@ -45,7 +45,7 @@ impl Visitor {
     pub async fn as_admin_with_assertion(&self) -> Management {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         let key = assurance::role_proof(state.user(), state.session.handle).expect("a console passkey").factor;
-        self.as_admin().await.expect("an admin").map(|admin| admin.with_assertion(key))
+        self.as_admin().await.expect("an admin").map(|admin| admin.with_assertion(key, &[]))
     }
 
     /// Redeems a recovery link with the emailed code, and keeps all usable factors.

@@ -20,8 +20,8 @@ pub fn routes() -> Router<Console> {
         .route(LIST.path(), get(load_list))
         .route(NEW.path(), get(load_new))
         .route(REVOKE.path(), get(load_revoke))
-        .merge(form::<Create>(NEW).summary(summarize_create))
-        .merge(form::<Revoke>(LIST).summary(summarize_revoke))
+        .merge(tried_form::<Create>(NEW))
+        .merge(tried_form::<Revoke>(LIST))
 }
 
 async fn load_list(admin: Management, frame: Frame, me: Option<SignedIn>) -> UiResult {
@@ -62,14 +62,6 @@ async fn create(name: Text, #[server(default)] scope: Vec<String>, days: Text) -
     Ok(page_reply(t!("console-admin-token-created"), page))
 }
 
-async fn summarize_create(_: SignedIn, form: Create) -> UiResult<ActionSummary> {
-    let days: u64 = parse(form.days.text(), Field::Days)?;
-    Ok(ActionSummary::new(t!("console-create-admin-token"))
-        .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-admin-token-scopes"), form.scope.join("\n"))
-        .detail(t!("console-admin-token-lifetime"), t!("console-admin-token-days", count = days)))
-}
-
 #[server(prefix = "/forms", endpoint = "admin/tokens/revoke", protocol = HtmlForm<Console>)]
 async fn revoke(token: Text) -> UiResult {
     let admin: Management = extract_with_state(&Revoke::state()).await?;
@@ -77,11 +69,6 @@ async fn revoke(token: Text) -> UiResult {
     let token = own_token(&extract().await?, token.text())?;
     admin.admin_tokens().revoke(token.id).await?;
     Ok(done(LIST, t!("console-revoke-admin-token", "done", name = token.name)))
-}
-
-async fn summarize_revoke(me: SignedIn, form: Revoke) -> UiResult<ActionSummary> {
-    let token = own_token(&me, form.token.text())?;
-    Ok(ActionSummary::new(t!("console-revoke-admin-token")).detail(t!("console-admin-token"), token.name).destructive())
 }
 
 /// Renders the list of the admin's own tokens. `tokens` is `None` for the demo's administrator, who has no account.
@@ -140,20 +127,18 @@ fn scopes(token: &AdminToken) -> AnyView {
 
 pub fn new_view(frame: Frame) -> AnyView {
     let checkbox = |permission: &Permission| {
-        let name = field!(Create.scope);
         let scope = permission.scope();
-        let checked = frame.flash.echoed_values(name).any(|echoed| echoed == scope);
-        view! { <Checkbox name value=scope label=scope hint=describe_scope(*permission) checked /> }.into_any()
+        view! { <Checkbox field=field!(Create.scope) value=scope label=scope hint=describe_scope(*permission) /> }
+            .into_any()
     };
     let checkboxes: Vec<_> = frame.permissions.iter().map(checkbox).collect();
     let options = LIFETIMES.map(|days| (days.to_string(), t!("console-admin-token-days", count = days))).into();
-    let chosen = frame.entered(Create::PATH, field!(Create.days), &DEFAULT_LIFETIME.to_string());
-    let value = frame.entered(Create::PATH, field!(Create.name), "");
+    let chosen = DEFAULT_LIFETIME.to_string();
 
     let fields = view! {
-        <TextField label=t!("console-name") name=field!(Create.name) value autocomplete="off" />
+        <TextField label=t!("console-name") field=field!(Create.name) autocomplete="off" />
         <Fieldset legend=t!("console-admin-token-scopes") hint=t!("console-admin-token-scopes-hint")>{checkboxes}</Fieldset>
-        <Select name=field!(Create.days) label=t!("console-admin-token-lifetime") options chosen />
+        <Select field=field!(Create.days) label=t!("console-admin-token-lifetime") options chosen />
     }
     .into_any();
     view! {

@@ -5,7 +5,7 @@ use postern_core::model::{EmailAddress, EmailKind, Permission};
 use postern_identity::i18n::time;
 
 use super::components::{Form, Section, Status, time_or_never};
-use crate::describe_chosen_account;
+use crate::describe_account;
 use crate::prelude::*;
 
 pub fn routes() -> Router<Console> {
@@ -39,7 +39,7 @@ async fn test_person(id: Text) -> UiResult {
 }
 
 async fn summarize_test_person(admin: Management, form: TestPerson) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&admin, &form.id).await?;
+    let account = describe_account(&admin.inspection().account(&form.id.text()).await?);
     Ok(ActionSummary::new(t!("console-test-email-send")).detail(t!("console-email-address"), account))
 }
 
@@ -59,13 +59,13 @@ pub fn can_send_test(frame: &Frame) -> bool {
 }
 
 /// Renders the section "Test email" of the settings page, with `own_address` as the default recipient.
-pub fn test_email_section(frame: &Frame, own_address: &str) -> AnyView {
-    let name = field!(TestAddress.address);
-    let value = frame.entered(TestAddress::PATH, name, own_address);
+pub fn test_email_section(own_address: &str) -> AnyView {
+    let field = field!(TestAddress.address);
+    let value = own_address.to_owned();
     view! {
         <Section title=t!("console-email-kind", "test")>
             <Form action=TestAddress::PATH label=t!("console-test-email-send") is_embedded=true>
-                <TextField name label=t!("console-email-address") value inputmode="email" />
+                <TextField field label=t!("console-email-address") value inputmode="email" />
             </Form>
         </Section>
     }
@@ -107,7 +107,7 @@ pub fn last_email_status(last_email: LastEmail, now: Timestamp) -> AnyView {
 pub fn last_email_section(frame: &Frame, id: &str, last_email: Option<&LastEmail>) -> AnyView {
     let hidden = vec![(field!(TestPerson.id), id.to_owned())];
     let actions = can_send_test(frame).then(|| {
-        view! { <ButtonForm once=true action=TestPerson::PATH label=t!("console-email-send-test") kind=Kind::Quiet hidden /> }
+        view! { <ButtonForm action=TestPerson::PATH label=t!("console-email-send-test") kind=Kind::Quiet hidden /> }
     });
     let content = match last_email {
         Some(last_email) => details(last_email, frame.now),

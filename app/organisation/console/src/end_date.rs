@@ -11,15 +11,12 @@ pub fn last_moment(ends_at: Option<&str>) -> Option<Timestamp> {
 /// Returns the field for the last day of access. Browsers submit an incomplete date as an empty value. So if the field
 /// is optional, the form has to be [validated by the browser](ValidatedBy::Browser), or a typing mistake would mean "no
 /// end date".
-pub fn end_date_field(frame: &Frame, name: &'static str, value: String, presence: Presence) -> AnyView {
+pub fn end_date_field(field: FormField, value: String, presence: Presence) -> AnyView {
     let label = match presence {
         Presence::Required => t!("console-end-date"),
         Presence::Optional => t!("console-end-date", "optional"),
     };
     let zone = i18n::time_zone();
     let hint = t!("console-end-date", "hint", zone = zone.name());
-    let refused =
-        matches!(frame.flash.refusal_as(), Some(AdminRefusal::InvalidEndDate(_) | AdminRefusal::EndDateInPast));
-
-    view! { <TextField name label value hint presence refused kind="date" /> }.into_any()
+    view! { <TextField field label value hint presence kind="date" /> }.into_any()
 }

@@ -42,6 +42,7 @@ mod sample_data;
 #[cfg(debug_assertions)]
 mod samples;
 mod settings;
+mod trial;
 
 use std::sync::Arc;
 
@@ -52,11 +53,12 @@ use postern_admin::status_api::Process;
 use postern_admin::{AccountView, AdminError, AdminRefusal, Result};
 use postern_core::model::{Permission, Role, SessionContext};
 use postern_core::rules::Availability;
+use postern_identity::audit::Trial;
 use postern_management::Management;
 use postern_management::{Authorizer, Totals};
 use postern_sign_in::factors::passkey::PasskeyService;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{FormBody, StepUpFactor};
+use postern_web::ui::{Confirmation, FormBody};
 use strum::VariantArray as _;
 
 use crate::no_access::explain_refusal;
@@ -65,14 +67,6 @@ use crate::no_access::explain_refusal;
 pub use samples::samples;
 
 translations!();
-
-/// The forms that take a file, for which the server has to read large bodies.
-pub const UPLOAD_PATHS: [&str; 4] = [
-    people::import::Preview::PATH,
-    people::import::Import::PATH,
-    hardware_tokens::add::Import::PATH,
-    applications::icon::UploadIcon::PATH,
-];
 
 /// Returns the pages and forms below `/admin`, and the page that adds a console passkey.
 pub fn pages(admin: &Management, passkeys: PasskeyService, process: Arc<dyn Process>) -> Router {
@@ -152,18 +146,10 @@ impl Frame {
         permissions_to_change(has_role, permission).all(|permission| self.has(permission))
     }
 
-    /// Returns the value to show in a field: what the admin entered, if the form at the path `form` was just refused,
-    /// and otherwise `current`.
-    pub fn entered(&self, form: &str, field: &str, current: &str) -> String {
-        self.flash.echoed(field).filter(|_| self.flash.is_from(form)).unwrap_or(current).to_owned()
-    }
-
-    /// Like [`Self::entered`], for a field with several values.
-    pub fn entered_values(&self, form: &str, field: &str, current: &[String]) -> Vec<String> {
-        if !self.flash.is_from(form) {
-            return current.to_vec();
-        }
-        self.flash.echoed_values(field).filter(|value| !value.is_empty()).map(str::to_owned).collect()
+    /// Shows a refusal that is about the page's own URL, and not about a submitted form.
+    pub fn refuse(&mut self, refusal: AdminRefusal) {
+        self.flash = refusal.into();
+        self.flash.clone().show();
     }
 
     /// Handles the result of a query that was built from the page's URL, such as a search. If the query was refused,
@@ -172,7 +158,7 @@ impl Frame {
     pub fn or_show<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
         match result {
             Err(AdminError::Refused(refusal)) if refusal != AdminRefusal::Forbidden => {
-                self.flash = refusal.into();
+                self.refuse(refusal);
                 Ok(None)
             }
             result => result.map(Some),
@@ -229,8 +215,12 @@ impl FromRequestParts<Console> for Management {
             if let Some(FormBody(body)) = use_context() {
                 admin = admin.with_parameters(url::form_urlencoded::parse(&body));
             }
-            if let Some(StepUpFactor(factor)) = use_context() {
-                admin = admin.with_assertion(factor);
+            if let Some(Confirmation { factor, changes }) = use_context() {
+                admin = admin.with_assertion(factor, &changes);
+            }
+            // A page that shows a form again counts as a trial too, so that cancelling a step-up does not lead to another.
+            if let Some(trial) = use_context().or_else(|| FlashMessage::shown().form.is_some().then(Trial::default)) {
+                admin.admin = admin.for_trial(trial);
             }
             admin
         });
@@ -250,7 +240,6 @@ impl FromRequestParts<Console> for Frame {
 
         let page = requested_page(&parts.uri);
         let flash = visitor.flash(page).await?;
-        let flash = if is_about_another_object(&flash) { FlashMessage::default() } else { flash };
         let frame = Self { flash, ..Self::load(console, &admin, page).await? };
 
         // If the page's handler refuses the request later, `explain_refusal` uses this frame to show why.
@@ -261,12 +250,6 @@ impl FromRequestParts<Console> for Frame {
 
 fn requested_page(uri: &Uri) -> Page {
     Page::find(uri.path()).unwrap_or(Page::ADMIN)
-}
-
-/// Returns whether a flash message is about a different person, group or application from the one on this page. This
-/// can happen because flash messages are stored by the page's path, without its `id` parameter.
-fn is_about_another_object(flash: &FlashMessage) -> bool {
-    matches!((flash.echoed("id"), query("id")), (Some(echoed), Some(requested)) if echoed != requested)
 }
 
 /// Returns the parameter `id` of the page that is being loaded.
@@ -292,10 +275,4 @@ pub(crate) fn done(page: Page, text: String) -> Reply {
 /// to anything.
 fn describe_account(account: &AccountView) -> String {
     format!("{} ({})", account.address.ascii_address, account.user_name)
-}
-
-/// Like [`describe_account`], for the account that a field of a form names.
-async fn describe_chosen_account(admin: &Management, field: &Text) -> UiResult<String> {
-    let account = admin.inspection().account(&field.text()).await?;
-    Ok(describe_account(&account))
 }

@@ -6,7 +6,7 @@ use postern_admin::has_console_passkey;
 use postern_web::api::ToProblem as _;
 use postern_web::ui::flash::FormRefusal;
 use postern_web::ui::path::OPEN_DEMO_CONSOLE;
-use postern_web::ui::{RefusedForm, handle_refusal, sign_in_first};
+use postern_web::ui::{PendingStepUp, RefusedForm, sign_in_first};
 
 use super::requested_page;
 use crate::prelude::*;
@@ -25,9 +25,8 @@ pub async fn explain_refusal(uri: Uri, response: Response) -> UiResult<Response>
     let page = requested_page(&uri);
     let query = uri.query().unwrap_or_default();
 
-    let reply = if refusal.is_step_up() {
-        let form = RefusedForm { query: query.to_owned(), ..RefusedForm::for_page(page, Vec::new()) };
-        handle_refusal(&visitor, form, refusal.into()).await?
+    let reply = if let AdminRefusal::Shared(Refusal::StepUp { with }) = refusal {
+        PendingStepUp::begin(&visitor, RefusedForm::for_page(page, query), with).await?
     } else if let Some(frame) = use_context() {
         refusal_reply(frame, &refusal)
     } else if refusal == Refusal::NoSession.into() && !site.demo {
@@ -78,8 +77,8 @@ pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static s
     };
     let facts: Vec<_> = keys.into_iter().map(fact).collect();
 
-    let demo = demo_form
-        .map(|action| view! { <ButtonForm once=true action label=t!("admin-demo", "button") kind=Kind::Outlined /> });
+    let demo =
+        demo_form.map(|action| view! { <ButtonForm action label=t!("admin-demo", "button") kind=Kind::Outlined /> });
 
     let content = view! {
         {(!facts.is_empty()).then(|| view! { <dl class="panel">{facts}</dl> })}
@@ -99,7 +98,7 @@ pub fn no_role_view(demo_form: Option<&'static str>) -> AnyView {
     };
     let actions = view! {
         <div class="actions">
-            <ButtonForm once=true action label=t!("admin-demo", "button") />
+            <ButtonForm action label=t!("admin-demo", "button") />
             <ButtonLink label=t!("console-cancel") href="/" kind=Kind::Quiet />
         </div>
     };

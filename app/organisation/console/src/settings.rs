@@ -46,7 +46,7 @@ pub fn view(
         panel(t!("console-settings-features"), features(settings)),
     ];
 
-    let test = can_send_test(&frame).then(|| test_email_section(&frame, own_address));
+    let test = can_send_test(&frame).then(|| test_email_section(own_address));
     let backups = (!has_backups).then(backups_section);
     let directory = (!frame.has_directory).then(directory::not_connected_section);
     let side = (mail_section(health, frame.now), test, store_section(health, store), backups, directory).into_any();

@@ -15,7 +15,9 @@ use postern_core::model::{
 };
 use postern_identity::Backend;
 use postern_identity::accounts::{AccountEditor, UserEdit, tables};
-use postern_identity::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
+use postern_identity::audit::{
+    Action, Actor, ActorKind, AuditEvent, AuditLog, Trial, digest_of, take_staged, watch_staged,
+};
 use strum::VariantArray as _;
 
 use super::attempt::Attempt;
@@ -57,8 +59,11 @@ pub struct Admin {
     pub(crate) attempt: Arc<Attempt>,
     /// Whether the admin verified their console passkey specifically for the current request.
     pub(crate) has_own_assertion: bool,
-    /// Whether the changes are only a [dry run](Self::for_trial), and will not be committed.
-    is_trial: bool,
+    /// The digests of the changes that the admin saw before that verification. It is empty if they saw a written
+    /// summary instead.
+    pub(crate) confirmed_changes: Arc<[String]>,
+    /// Set if the changes are only a [dry run](Self::for_trial), and will not be committed.
+    trial: Option<Trial>,
     /// Whether the request has used a permission that the help desk lacks, and so needs an assertion. All services of
     /// one request share this flag.
     exceeds_help_desk: Arc<AtomicBool>,
@@ -73,7 +78,8 @@ impl Admin {
             identity: Arc::new(identity),
             attempt: Arc::default(),
             has_own_assertion: false,
-            is_trial: false,
+            confirmed_changes: Arc::default(),
+            trial: None,
             exceeds_help_desk: Arc::default(),
             backend,
             editor,
@@ -102,7 +108,7 @@ impl Admin {
     pub fn use_if_held(&self, permission: Permission) -> bool {
         let has_permission = self.has(permission);
         if has_permission && permission.is_write() && !help_desk_has(permission) {
-            self.exceeds_help_desk.store(true, Ordering::Relaxed);
+            self.need_assertion();
         }
         has_permission
     }
@@ -133,8 +139,9 @@ impl Admin {
         self.require_fresh_session()
     }
 
-    fn require_fresh_session(&self) -> Result<(), AdminRefusal> {
-        if self.identity.is_stale && !self.has_own_assertion && !self.is_trial { Err(step_up()) } else { Ok(()) }
+    /// Checks that the session has verified its passkey in the last 10 minutes, unless this is a trial.
+    pub fn require_fresh_session(&self) -> Result<(), AdminRefusal> {
+        if self.identity.is_stale && self.has_only_a_cookie() && !self.is_trial() { Err(step_up()) } else { Ok(()) }
     }
 
     /// Checks that the admin may change this account in any way.
@@ -168,11 +175,10 @@ impl Admin {
         Ok(())
     }
 
-    /// Checks that an admin in a browser session has verified their console passkey for this particular request. A
-    /// recent verification is not enough, because a thief who copied the session cookie would benefit from it too.
-    /// Admin tokens and the command line always pass this check, since they have no cookie to steal.
-    pub fn require_assertion(&self) -> Result<(), AdminRefusal> {
-        if self.has_only_a_cookie() && !self.is_trial { Err(step_up()) } else { Ok(()) }
+    /// Makes the commit need a verification of the console passkey for this particular request, whatever the admin's
+    /// role.
+    pub fn need_assertion(&self) {
+        self.exceeds_help_desk.store(true, Ordering::Relaxed);
     }
 
     /// Returns whether this is a session that has not verified its console passkey for this request.
@@ -180,34 +186,56 @@ impl Admin {
         self.identity.session.is_some() && !self.has_own_assertion
     }
 
-    /// Asks for [a passkey verification for this request](Self::require_assertion) if the request has used a permission
-    /// that the help desk does not have.
+    /// Asks for a verification of the console passkey for this particular request, if the request has used a permission
+    /// that the help desk does not have. A recent verification is not enough, because a thief who copied the session
+    /// cookie would benefit from it too. Admin tokens and the command line have no cookie to steal, and always pass.
     ///
     /// [`Self::transact`] and [`Self::save`] call this already. A use case has to call it only if it writes to the
-    /// store in another way.
+    /// store in another way. Such a write cannot be tried, so a trial gets no further than the real change would.
     pub fn require_assertion_if_needed(&self) -> Result<(), AdminRefusal> {
-        if self.exceeds_help_desk.load(Ordering::Relaxed) { self.require_assertion() } else { Ok(()) }
+        let is_needed = self.exceeds_help_desk.load(Ordering::Relaxed) || (self.is_trial() && self.identity.is_stale);
+        if is_needed && self.has_only_a_cookie() { Err(step_up()) } else { Ok(()) }
     }
 
     /// Runs `change` in a transaction on behalf of this admin. If the change needs [a passkey
     /// verification](Self::require_assertion_if_needed) that the admin has not given yet, nothing is committed and the
-    /// admin is asked for a step-up.
+    /// admin is asked for a step-up. So they are if the change is not the one that they saw when they gave it.
     pub fn transact<T>(&self, change: impl TransactionBody<T, AdminError>) -> impl Future<Output = Result<T>> {
-        self.backend.begin().run_if(change, || Ok(self.require_assertion_if_needed()?))
+        watch_staged(self.backend.begin().run_if(change, || Ok(self.may_commit(take_staged())?)))
+    }
+
+    fn may_commit(&self, events: Vec<AuditEvent>) -> Result<bool, AdminRefusal> {
+        if let Some(trial) = &self.trial {
+            trial.add(events);
+            return Ok(false);
+        }
+        if !self.confirmed_changes.is_empty() && !self.confirmed_changes.contains(&digest_of(&events)) {
+            return Err(step_up());
+        }
+        self.require_assertion_if_needed().map(|()| true)
     }
 
     /// Adds the admin's change to an account to the transaction. If an assertion is needed, this asks for it now rather
     /// than at the commit, so that the use case does not use up a rate limit on a change that cannot go ahead yet.
     pub async fn save(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>) -> Result<()> {
-        self.require_assertion_if_needed()?;
+        if !self.is_trial() {
+            self.require_assertion_if_needed()?;
+        }
         Ok(Box::pin(self.editor.save(tx, edit)).await?)
     }
 
-    /// Returns a copy of this admin for a trial: a dry run whose transaction is dropped instead of committed. A trial
-    /// never asks for a passkey verification. It does record which permissions it uses, so that the real change asks
-    /// for a verification if it needs one.
-    pub(crate) fn for_trial(&self) -> Self {
-        Self { is_trial: true, ..self.clone() }
+    /// Returns a copy of this admin for a trial: a dry run whose transactions are dropped instead of committed, and
+    /// which adds their audit events to `trial`. It spends no limit, and needs no passkey verification. It does record
+    /// which permissions it uses, so that the real change asks for a verification if it needs one.
+    #[must_use]
+    pub fn for_trial(&self, trial: Trial) -> Self {
+        Self { trial: Some(trial), has_own_assertion: false, ..self.clone() }
+    }
+
+    /// Returns whether this is a [trial](Self::for_trial), in which a use case must write nothing outside of
+    /// [`Self::transact`].
+    pub const fn is_trial(&self) -> bool {
+        self.trial.is_some()
     }
 
     /// Writes an audit event about an action that the admin was not allowed to take, and returns `refusal` unchanged.

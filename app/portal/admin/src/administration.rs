@@ -107,8 +107,10 @@ impl Administration {
 
     /// Records that the admin has verified `factor` for this particular request, on a page that described the change.
     /// The verification counts only if `factor` is the same console passkey that the session used to open the console.
+    /// If the page described a trial, `changes` has its digests, and no other change is committed.
     #[must_use]
-    pub fn with_assertion(mut self, factor: FactorId) -> Self {
+    pub fn with_assertion(mut self, factor: FactorId, changes: &[String]) -> Self {
+        self.admin.confirmed_changes = changes.into();
         self.admin.has_own_assertion = self.admin.identity.key == Some(factor);
         self
     }

@@ -419,6 +419,32 @@ impl FlashRefusal for AdminRefusal {
     fn shared(&self) -> Option<&Refusal> {
         if let Self::Shared(refusal) = self { Some(refusal) } else { None }
     }
+
+    fn fields(&self) -> Vec<String> {
+        let name = match self {
+            Self::Invalid(Field::DisplayName)
+            | Self::NameFromDirectory
+            | Self::ApplicationNameTaken
+            | Self::InvalidGroup(_)
+            | Self::GroupNameTaken(_)
+            | Self::GroupInFile(_)
+            | Self::EmailPermission(EmailPermissionError::Name) => "name",
+            Self::Invalid(field) => field.name(),
+            Self::InvalidApplication(InvalidField::LevelFrom) => "date",
+            Self::InvalidApplication(InvalidField::RecipeUrl) => "url",
+            Self::InvalidApplication(field) => field.name(),
+            Self::InvalidHost { .. } => "hosts",
+            Self::RadiusClientTaken { .. } => "radius_clients",
+            Self::InvalidEndDate(_) | Self::EndDateInPast => "end_date",
+            Self::UnknownApprovalCode => "approval_code",
+            Self::EmailPermission(EmailPermissionError::PerDay) => "per_day",
+            Self::UserNameTaken => "username",
+            Self::OutsideAddress | Self::InvalidFile(_) => "address",
+            Self::NoHardwareToken | Self::HardwareTokenAssigned => "serial",
+            _ => return Vec::new(),
+        };
+        vec![name.to_owned()]
+    }
 }
 
 impl From<Refusal> for AdminRefusal {
@@ -453,26 +479,4 @@ pub(crate) fn read_optional<T>(
 
 fn invalid_because(field: &str, reason: &str) -> String {
     format!("{} {reason}", invalid(field))
-}
-
-#[cfg(test)]
-mod tests {
-    use postern_web::ui::prelude::FlashMessage;
-    use serde_json::json;
-
-    use super::*;
-
-    #[test]
-    fn flash_message_of_0_4_0_keeps_its_values_and_has_no_refusal() {
-        for refusal in [r#"{"Request":{"Invalid":"name"}}"#, r#"{"ApiToken":"TooMany"}"#, r#"{"Account":"OwnAccount"}"#]
-        {
-            let stored = json!({ "content": { "Refused": { "Feature": refusal } }, "echoed": [["name", "Ada"]] });
-
-            let flash: FlashMessage = serde_json::from_value(stored).expect("a flash message");
-
-            assert_eq!(flash.echoed("name"), Some("Ada"));
-            assert_eq!(flash.refusal_as::<AdminRefusal>(), None);
-            assert_eq!(flash.get::<String>(), None, "the console would show this as a success");
-        }
-    }
 }

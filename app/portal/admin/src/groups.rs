@@ -53,7 +53,8 @@ impl Targets {
             return Err(AdminRefusal::TooManyGroups.into());
         }
         self.shared.registry.put_group(tx, group)?;
-        Ok(self.shared.audit.stage(tx, self.admin.event(Action::GroupCreated).detail(&group.name))?)
+        let event = self.admin.event(Action::GroupCreated).detail(&group.name);
+        Ok(self.shared.audit.stage(tx, event.change("description", None, group.description.as_deref()))?)
     }
 }
 

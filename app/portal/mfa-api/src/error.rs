@@ -124,6 +124,12 @@ impl postern_web::ui::FlashRefusal for MfaApiRefusal {
     fn shared(&self) -> Option<&Refusal> {
         if let Self::Shared(refusal) = self { Some(refusal) } else { None }
     }
+
+    fn fields(&self) -> Vec<String> {
+        let credentials = ["key", "secret", "old_key", "old_secret", "new_key", "new_secret"];
+        let is_about_them = matches!(self, Self::InvalidCredentials | Self::UnknownApiKey | Self::AlreadyActivated);
+        if is_about_them { credentials.map(str::to_owned).into() } else { Vec::new() }
+    }
 }
 
 impl From<Refusal> for MfaApiRefusal {

@@ -45,8 +45,6 @@ async fn verify_access_code(access_code: Text) -> UiResult {
 /// Renders the access code form, followed by links to the account's remaining second factors.
 pub fn view(address: &str, needs_recovery: bool, challenge: &Challenge<'_>) -> AnyView {
     let note = challenge.flash.note(challenge.now, &AccessCodeWording);
-    let refused = challenge.flash.is_input_error();
-    let value = challenge.flash.echoed(field!(VerifyAccessCode.access_code)).unwrap_or_default().to_owned();
 
     let lede = t!("sign-in-second-intro", address = address);
     let contact = support_contact(challenge.support);
@@ -61,16 +59,14 @@ pub fn view(address: &str, needs_recovery: bool, challenge: &Challenge<'_>) -> A
         <Heading title=t!("access-code-heading") lede />
         <Note note />
         <p>{intro}</p>
-        <PostForm once=true action=VerifyAccessCode::PATH class="stacked-form">
+        <PostForm action=VerifyAccessCode::PATH class="stacked-form">
             <TextField
                 label=t!("access-code-label")
-                name=field!(VerifyAccessCode.access_code)
-                value
+                field=field!(VerifyAccessCode.access_code)
                 autocomplete="off"
                 inputmode="numeric"
                 maxlength=MAX_PASTED_CHARS
                 mono=true
-                refused
                 autofocus=true
             >
                 <Submit label=t!("challenge-verify") />

@@ -214,7 +214,7 @@ impl<'a> Challenge<'a> {
             let kind = choice.kind.to_string();
             return view! {
                 <li>
-                    <PostForm action=SwitchFactor::PATH once=true>
+                    <PostForm action=SwitchFactor::PATH>
                         <input type="hidden" name="kind" value=kind />
                         <button type="submit" class="method">{content}</button>
                     </PostForm>

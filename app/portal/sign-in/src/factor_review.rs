@@ -58,15 +58,14 @@ pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> A
     view! {
         <Heading title=t!("recovery-review") lede=t!("recovery-review", "intro") />
         <Note note />
-        <PostForm once=true action=ReviewFactors::PATH class="stack">
+        <PostForm action=ReviewFactors::PATH class="stack">
             <input type="hidden" name=field!(ReviewFactors.as_of) value=as_of />
             <fieldset class="ticks">
                 <legend>{t!("recovery-review", "question")}</legend>
                 {methods}
-                <label class="tick">
-                    <input type="checkbox" name=field!(ReviewFactors.all_mine) value="yes" />
+                <Tick field=field!(ReviewFactors.all_mine)>
                     <span class="tick-name">{t!("recovery-review", "none")}</span>
-                </label>
+                </Tick>
                 <p class="hint">{t!("recovery-review", "consequence")}</p>
                 <p class="hint">{t!("recovery-review", "intruder")}</p>
             </fieldset>
@@ -77,9 +76,9 @@ pub fn view(review: &FactorsToReview, flash: &FlashMessage, now: Timestamp) -> A
 }
 
 fn answers(factor: &FactorSummary) -> AnyView {
-    let answer = |name: &'static str, label: String| {
+    let answer = |field: FormField, label: String| {
         let value = format!("{}.{}", factor.id, factor.added_at.as_millis());
-        view! { <label class="tick"><input type="checkbox" name=name value=value />{label}</label> }
+        view! { <Tick field value>{label}</Tick> }
     };
 
     view! {

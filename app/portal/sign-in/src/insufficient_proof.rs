@@ -19,7 +19,11 @@ pub enum InsufficientProof {
     MailboxNeeded,
     /// The action requires a stronger kind of factor.
     TooWeak,
-    /// The action needs a fresh verification. The last one is too old, or has already authorised another action.
+    /// The action is one for which an admin must verify their passkey every time.
+    EachChange,
+    /// The action would now do something else than what the user has confirmed.
+    HasChanged,
+    /// The action needs a more recent verification.
     TooOld,
 }
 
@@ -51,6 +55,10 @@ impl InsufficientProof {
             Self::KeyNotConfirmed { id: factor.id, name }
         } else if kinds == [passkey::KIND] && factor.provenance.needs_approval {
             Self::KeyNotApproved { name }
+        } else if pending.has_changed {
+            Self::HasChanged
+        } else if pending.form.page.is_admin() && !needs_console_passkey {
+            Self::EachChange
         } else {
             Self::TooOld
         })
@@ -85,6 +93,8 @@ impl InsufficientProof {
             }
             Self::MailboxNeeded => paragraph(t!("step-up-needs-mailbox")),
             Self::TooWeak => paragraph(t!("step-up-needs-stronger")),
+            Self::EachChange => paragraph(t!("step-up-needs-each")),
+            Self::HasChanged => view! { <Note note=NoteView::wait(message!("step-up-has-changed")) /> }.into_any(),
             Self::TooOld => paragraph(t!("step-up-needs-newer")),
         }
     }

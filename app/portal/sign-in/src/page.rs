@@ -22,7 +22,7 @@ use super::service::{FactorsToReview, SignIn, SignInOutcome};
 use super::{access_code, factor_review};
 use crate::challenge::ChallengeTarget;
 use crate::factors::email::SendReceipt;
-use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView, request_label};
+use crate::factors::email::cards::{CodeEntryCard, SentCodeView, request_label};
 use crate::factors::passkey::{PasskeyService, passkey_form};
 use crate::paths;
 
@@ -61,15 +61,13 @@ async fn load_page(visitor: Visitor, State(sign_in): State<SignIn>) -> UiResult 
 async fn load_first_step(visitor: &Visitor, sign_in: &SignIn, flash: FlashMessage) -> UiResult {
     // Only error messages need the countdown script. Leave it out otherwise, so that the page loads faster.
     let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["webauthn.js"] };
-    let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
+    let is_blank = field!(SendCode.address).submitted().is_none() && flash.refusal().is_none();
     let has_expired = is_blank && visitor.context.session.pending.is_some();
     let flash = if has_expired { Refusal::NoSignIn.into() } else { flash };
 
     let step = FirstStep {
-        flash: match login_hint().filter(|_| is_blank) {
-            Some(hint) => flash.with(field!(SendCode.address), hint),
-            None => flash,
-        },
+        flash,
+        login_hint: login_hint().filter(|_| is_blank),
         application: return_application(),
         remembered: remembered_address(visitor, sign_in).await?,
         can_sign_up: sign_in.is_sign_up_open(),
@@ -108,7 +106,7 @@ async fn load_later_step(visitor: &Visitor, sign_in: &SignIn, flash: &FlashMessa
         challenge.trust_days = sign_in.browser_trust_days();
         return Ok(Some(second_factor_step(&pending.address.to_string(), &challenge)));
     }
-    let address = flash.echoed(field!(SendCode.address));
+    let address = field!(SendCode.address).submitted();
     let code = sign_in.email_codes.pending(&visitor.context, Purpose::SignIn).await?.filter(|_| address.is_none());
     let Some(code) = code else { return Ok(None) };
 
@@ -313,6 +311,8 @@ pub struct FirstStep {
     /// The address with which this browser last signed in.
     pub remembered: Option<String>,
     pub can_sign_up: bool,
+    /// The address that an application has suggested.
+    pub login_hint: Option<String>,
     /// Whether the visitor has set up second factors in the walkthrough, and can save them to an account.
     pub has_factors: bool,
 }
@@ -324,17 +324,17 @@ impl FirstStep {
         // name of an application.
         let sign_up = (self.can_sign_up && self.application.is_some())
             .then(|| view! { <p class="footnote">{t!("sign-in-can-sign-up")}</p> });
-        let Self { flash, remembered, has_factors, .. } = self;
-        let AddressForm { value, note, is_invalid } = AddressForm::new(&flash, now, &SignInWording);
-        let remembered = remembered.filter(|_| value.is_empty() && !is_invalid);
+        let Self { flash, remembered, login_hint, has_factors, .. } = self;
+        let field = field!(SendCode.address);
+        let remembered = remembered.filter(|_| login_hint.is_none() && field.submitted().is_none());
         let forget = remembered.is_some().then(not_you);
-        let value = remembered.unwrap_or(value);
+        let value = login_hint.or(remembered).unwrap_or_default();
 
         let note = match flash.outcome() {
             Some(Outcome::SignedOut) => Some(NoteView::done(Message::title_only(t!("sign-in-signed-out")))),
             Some(Outcome::AccountDeleted) => Some(NoteView::done(Message::title_only(t!("sign-in-account-deleted")))),
             Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
-            _ => note,
+            _ => flash.note(now, &SignInWording),
         };
         let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
         let save = has_factors.then(save_first);
@@ -346,14 +346,13 @@ impl FirstStep {
                 {save}
                 {passkey.form}
                 <p class="or">{t!("sign-in-or")}</p>
-                <PostForm once=true action=SendCode::PATH>
+                <PostForm action=SendCode::PATH>
                     <TextField
                         label=t!("email-code-address")
-                        name=field!(SendCode.address)
+                        field
                         value
                         kind="email"
                         autocomplete="username webauthn"
-                        refused=is_invalid
                     >
                         <Submit label=request_label(t!("sign-in-send")) kind=Kind::Outlined />
                     </TextField>
@@ -427,7 +426,7 @@ fn save_first() -> AnyView {
 }
 
 fn not_you() -> AnyView {
-    view! { <ButtonForm action=Cancel::PATH label=t!("sign-in-not-you") kind=Kind::Quiet /> }.into_any()
+    view! { <ButtonForm repeatable=true action=Cancel::PATH label=t!("sign-in-not-you") kind=Kind::Quiet /> }.into_any()
 }
 
 pub struct SignInWording;

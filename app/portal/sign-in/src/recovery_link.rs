@@ -7,7 +7,7 @@ use postern_web::ui::prelude::*;
 
 use super::page::{SignInWording, code_requested};
 use super::service::SignIn;
-use crate::factors::email::cards::{AddressForm, request_intro, request_label};
+use crate::factors::email::cards::{request_intro, request_label};
 use crate::paths;
 
 pub fn routes() -> Router<SignIn> {
@@ -62,7 +62,7 @@ async fn recover_by_code(address: Text) -> UiResult {
 }
 
 pub fn address_step(flash: &FlashMessage, now: Timestamp) -> AnyView {
-    let AddressForm { value, note, is_invalid } = AddressForm::new(flash, now, &SignInWording);
+    let note = flash.note(now, &SignInWording);
     let lede = if holds_emails() {
         t!("access-code-begin", "held", contact = contact())
     } else {
@@ -72,14 +72,12 @@ pub fn address_step(flash: &FlashMessage, now: Timestamp) -> AnyView {
     view! {
         <Heading title=t!("recovery-title") lede />
         <Note note />
-        <PostForm once=true action=RecoverByCode::PATH>
+        <PostForm action=RecoverByCode::PATH>
             <TextField
                 label=t!("email-code-address")
-                name=field!(RecoverByCode.address)
-                value
+                field=field!(RecoverByCode.address)
                 kind="email"
                 autocomplete="username"
-                refused=is_invalid
                 autofocus=true
             >
                 <Submit label=request_label(t!("sign-in-send")) />
@@ -101,7 +99,7 @@ fn ValidLink(address: String, ticket: String) -> impl IntoView {
         <Heading title=t!("recovery-title") lede=request_intro(t!("recovery-intro", address = address)) />
         <Card>
             <ul class="points">{points.map(|text| view! { <li>{text}</li> })}</ul>
-            <ButtonForm once=true action=Recover::PATH label=request_label(t!("challenge-email-send")) hidden />
+            <ButtonForm action=Recover::PATH label=request_label(t!("challenge-email-send")) hidden />
         </Card>
     }
 }

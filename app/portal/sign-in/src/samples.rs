@@ -75,7 +75,8 @@ fn first_steps(samples: &mut Samples) {
     ] {
         let remembered = (name == "ask-remembered").then(|| ADDRESS.to_owned());
         let application = (name == "ask").then(wiki);
-        let step = FirstStep { flash, application, remembered, can_sign_up, has_factors: name == "ask-unsaved" };
+        let has_factors = name == "ask-unsaved";
+        let step = FirstStep { flash, application, remembered, can_sign_up, login_hint: None, has_factors };
         samples.add(format!("sign-in-{name}"), Page::SIGN_IN, || step.view(ORIGIN, at()));
     }
 
@@ -224,14 +225,8 @@ fn interrupted_form(path: &str) -> RefusedForm {
             .detail(t!("admin-role"), t!("role-help-desk")),
         _ => ActionSummary::new(t!("step-up-action-remove-factor", name = PHONE)).destructive(),
     };
-    RefusedForm {
-        path: format!("/forms/account/{path}"),
-        has_all_fields: true,
-        page: Page::ACCOUNT,
-        query: String::new(),
-        echoed: vec![("factor".into(), "1".to_owned())],
-        summary: Some(summary),
-    }
+    let form = RefusedForm::for_page(Page::ACCOUNT, "").with_summary(|| summary.clone());
+    RefusedForm { path: format!("/forms/account/{path}"), has_all_fields: true, ..form }
 }
 
 fn step_ups(samples: &mut Samples) {

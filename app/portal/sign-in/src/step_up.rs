@@ -5,7 +5,6 @@ use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, passkey};
 use postern_core::metrics;
 use postern_core::model::FactorLevel;
-use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::sessions::SessionService;
 use postern_web::ui::factor::FactorCatalog;
@@ -40,7 +39,12 @@ pub fn routes(sign_in: &SignIn, factors: &FactorCatalog) -> Router<SignIn> {
 async fn load_page(me: SignedIn, State(sign_in): State<SignIn>) -> UiResult {
     let pending = PendingStepUp::load(&me).await?;
     let state = &me.state;
+    if let Some(expired) = pending.as_ref().filter(|pending| pending.has_expired(state.now)) {
+        return Ok(return_to_form(&me, expired, Outcome::FormExpired).await);
+    }
 
+    let secs_left =
+        pending.as_ref().filter(|it| it.form.can_be_resumed()).map(|it| state.now.secs_until(it.expires_at));
     let reason = pending.as_ref().and_then(|pending| InsufficientProof::find(state, pending));
     match &pending {
         Some(pending) => pending.mark_as_shown(),
@@ -63,11 +67,11 @@ async fn load_page(me: SignedIn, State(sign_in): State<SignIn>) -> UiResult {
         Some(pending) if pending.accepts_any_account() => Some(state.account_address()?.to_string()),
         _ => None,
     };
-    Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage step switchable_account /> }))
+    Ok(Reply::page(t!("step-up-title"), SCRIPTS, view! { <StepUpPage step switchable_account secs_left /> }))
 }
 
-/// Cancels the step-up and redirects back. Discards the form submission that was waiting for the step-up, so that it
-/// cannot run later.
+/// Cancels the step-up, so that the form which was waiting for it cannot run later, and returns to that form as it was
+/// filled in.
 #[server(prefix = "/forms", endpoint = "step-up/cancel", protocol = HtmlForm<SignIn>)]
 async fn cancel() -> UiResult {
     let me: SignedIn = extract().await?;
@@ -77,23 +81,14 @@ async fn cancel() -> UiResult {
     }
 
     let origin = ReturnAddress::current().map(|address| address.page());
-    let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
-    let form = pending.map(|pending| pending.form).filter(|form| !form.is_page());
-    let back = origin.or_else(|| page_after_cancelling(&form?, &me.state));
-    Ok(Reply::redirect_to(back.as_deref().unwrap_or(Page::ACCOUNT.path())))
-}
-
-/// Returns the URL to go back to when the user cancels the step-up for `form`. This is normally the form's own page.
-///
-/// A page of the admin console could ask for the step-up again at once. So if the session's last verification of its
-/// console passkey is too old, the result is the console's start page. If the session has not verified a console
-/// passkey at all, the result is `None`.
-fn page_after_cancelling(form: &RefusedForm, state: &SessionState) -> Option<String> {
-    if !form.page.is_admin() {
-        return Some(form.page_url());
+    if let Some(origin) = origin.filter(|page| !page.opens_application()) {
+        return Ok(Reply::redirect_to(origin.path()));
     }
-    let proof = assurance::role_proof(state.user(), state.session.handle)?;
-    Some(if state.now > proof.at + MAX_PROOF_AGE { Page::ADMIN.to_string() } else { form.page_url() })
+
+    // A page of the console would ask for the step-up again at once, if the session has not used a console passkey.
+    let may_open_console = assurance::role_proof(me.state.user(), me.state.session.handle).is_some();
+    let form = pending.map(|it| it.form).filter(|form| !form.is_page() && (may_open_console || !form.page.is_admin()));
+    Ok(form.map_or_else(|| Reply::redirect_to(Page::ACCOUNT.path()), |form| form.show_again(FlashContent::Empty)))
 }
 
 /// Renders the form that asks the user to verify a factor of one of `kinds`. An empty `kinds` allows any factor.
@@ -175,19 +170,26 @@ async fn resume(visitor: &Visitor, sessions: &SessionService, verified: FactorId
     {
         return Ok(Reply::redirect(PAGE));
     }
-    if pending.was_shown() {
-        return pending.resume(visitor, verified).await;
-    }
 
+    let outcome = if pending.has_expired(visitor.site.now()) {
+        Outcome::FormExpired
+    } else if pending.was_shown() {
+        return pending.resume(visitor, verified).await;
+    } else if pending.form.is_page() {
+        Outcome::SteppedUp
+    } else {
+        Outcome::SubmitAgain
+    };
+    Ok(return_to_form(visitor, &pending, outcome).await)
+}
+
+/// Ends the wait without running the form, and shows the form as it was filled in.
+async fn return_to_form(visitor: &Visitor, pending: &PendingStepUp, outcome: Outcome) -> Reply {
     metrics::best_effort("intent", pending.delete(visitor).await);
-    let outcome = if pending.form.is_page() { Outcome::SteppedUp } else { Outcome::SubmitAgain };
-    let RefusedForm { path, page, query, echoed, .. } = pending.form;
-    if page.opens_application() {
-        return Ok(continue_without_form());
+    if pending.form.page.opens_application() {
+        return continue_without_form();
     }
-    let mut flash = FlashMessage::new(FlashContent::Done(outcome), echoed);
-    flash.form = Some(path);
-    Ok(Reply::flash(flash, page).with_query(&query))
+    pending.form.clone().show_again(FlashContent::Done(outcome))
 }
 
 fn continue_without_form() -> Reply {
@@ -205,9 +207,15 @@ pub fn StepUpPage(
     /// the page shows the address and a button for switching.
     #[prop(optional_no_strip)]
     switchable_account: Option<String>,
+    /// For how long the waiting form can still be resumed.
+    #[prop(optional_no_strip)]
+    secs_left: Option<u64>,
 ) -> impl IntoView {
+    let expiry = secs_left.map(|secs| {
+        view! { <p class="footnote"><Countdown text=countdown!("step-up-expires") secs at_end=OnExpiry::Reload /></p> }
+    });
     let switch = switchable_account.is_some().then(|| {
-        view! { <ButtonForm action=SWITCH_ACCOUNT label=t!("gate-switch-account") kind=Kind::Quiet /> }
+        view! { <ButtonForm repeatable=true action=SWITCH_ACCOUNT label=t!("gate-switch-account") kind=Kind::Quiet /> }
     });
     let account = switchable_account.map(|address| view! { <SignedInAs address /> });
 
@@ -218,8 +226,9 @@ pub fn StepUpPage(
             {account}
             <div class="links">
                 {switch}
-                <ButtonForm once=true action=Cancel::PATH label=t!("step-up-back") kind=Kind::Quiet />
+                <ButtonForm action=Cancel::PATH label=t!("step-up-back") kind=Kind::Quiet />
             </div>
+            {expiry}
         </CardPage>
     }
 }
@@ -233,7 +242,7 @@ pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientPro
         Some(form) if form.page.is_admin() => t!("step-up-intro-admin"),
         _ => t!("step-up-intro-change"),
     };
-    let summary = form.and_then(|form| form.summary.clone()).map(summary_panel);
+    let summary = form.and_then(|form| form.summary().cloned()).map(summary_panel);
     let reason = reason.zip(form).map(|(reason, form)| reason.view(form));
     view! {
         <Heading title=t!("step-up-heading") lede />

@@ -171,7 +171,7 @@ fn start_button(is_demo: bool) -> AnyView {
     let label = t!("walkthrough-start");
     let icon = IconName::ArrowRight;
     let button = if is_demo {
-        view! { <ButtonForm once=true action=StartDemo::PATH label icon /> }.into_any()
+        view! { <ButtonForm action=StartDemo::PATH label icon /> }.into_any()
     } else {
         view! { <ButtonLink href=Page::EMAIL_CODE.path() label icon /> }.into_any()
     };

@@ -185,7 +185,7 @@ fn attack_banner(ready: usize, done: usize, has_sample_company: bool) -> AnyView
         <div class="entry-banner run-attacks">
             <p class="entry-words"><strong>{t!("results-run")}</strong>" "<span>{t!("results-run", "text")}</span></p>
             {skip}
-            <ButtonForm once=true action=RunAttacks::PATH label />
+            <ButtonForm action=RunAttacks::PATH label />
         </div>
     }
     .into_any()

@@ -164,6 +164,40 @@ on_each_store! {
         }
     }
 
+    async fn address_change_resumes_right_after_the_email_code_of_its_step_up(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut browser = signed_in(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let page = browser.open("/account/address").await;
+        let page = browser.submit(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
+        let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
+
+        let code = wait_for_code(&app, ADA, 1).await;
+        let page = browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await;
+
+        assert!(page.has_form(forms::ADDRESS_CHECK), "{}", page.text());
+        wait_for_code(&app, GRACE, 0).await;
+    }
+
+    async fn enrolment_asks_for_the_step_up_first_if_too_little_time_is_left_to_finish(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let tokens = app.services().organisation.management.hardware_tokens();
+        tokens.import(format!("TK1,{}", "41".repeat(20)).into(), String::new().into()).await.expect("a token");
+        tokens.assign_free("TK1", &ADA).await.expect("a token");
+        app.advance(540);
+
+        owner.browser.api_post("/security-keys/registration", json!({})).await.problem(403, "step-up");
+        for form in ["/forms/account/add", "/forms/account/totp/begin"] {
+            let response = owner.browser.post_form(form, &[]).await;
+            open_step_up(&mut owner, response, "Add a sign-in method").await;
+        }
+
+        let page = owner.browser.open("/account/hardware-token?id=TK1").await;
+        page.page(200, "Confirm it’s you");
+        assert!(pass_step_up(&app, &mut owner, &page).await.has_form("/forms/account/hardware-token"));
+    }
+
     async fn code_for_a_new_email_address_still_works_after_an_intervening_step_up(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;

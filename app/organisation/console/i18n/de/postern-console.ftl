@@ -36,8 +36,13 @@ app-password-valid-until = Gültig bis { $time }
 
 ## Organisations: what people see
 
-admin-submit-again = Ihre Identität ist bestätigt, aber es wurde noch nichts gespeichert.
-    .text = Senden Sie das Formular noch einmal ab. Wenn es eine Datei enthielt, wählen Sie diese erneut aus.
+console-trial = Es wurde noch nichts gespeichert. So wird das Audit-Log Ihre Änderung festhalten.
+    .also = Außerdem
+    .rule = Pfadregel { $number }
+    .scopes = Scopes
+    .message-authenticator = Verlangt Message-Authenticator
+    .new-icon = Das hochgeladene Bild
+    .no-icon = Keines
 account-user-name = Benutzername
 
 ## Imported files. Names of columns and fields are not translated.

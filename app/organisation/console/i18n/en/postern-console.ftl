@@ -37,8 +37,13 @@ app-password-valid-until = Valid until { $time }
 
 ## Organisations: what people see
 
-admin-submit-again = Your identity is confirmed, but nothing was saved yet.
-    .text = Submit the form again. If you had chosen a file, choose it again first.
+console-trial = Nothing has been saved yet. The audit log will record your change like this.
+    .also = Also
+    .rule = Path rule { $number }
+    .scopes = Scopes
+    .message-authenticator = Requires Message-Authenticator
+    .new-icon = The uploaded picture
+    .no-icon = None
 account-user-name = User name
 
 ## Imported files. Names of columns and fields are not translated.

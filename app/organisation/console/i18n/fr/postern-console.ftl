@@ -36,8 +36,13 @@ app-password-valid-until = Valable jusqu’au { $time }
 
 ## Organisations: what people see
 
-admin-submit-again = Votre identité est confirmée, mais rien n’a encore été enregistré.
-    .text = Envoyez de nouveau le formulaire. S’il contenait un fichier, sélectionnez-le de nouveau.
+console-trial = Rien n’a encore été enregistré. Le journal d’audit consignera votre modification ainsi.
+    .also = En outre
+    .rule = Règle de chemin { $number }
+    .scopes = Portées
+    .message-authenticator = Exige Message-Authenticator
+    .new-icon = L’image envoyée
+    .no-icon = Aucune
 account-user-name = Nom d’utilisateur
 
 ## Imported files. Names of columns and fields are not translated.

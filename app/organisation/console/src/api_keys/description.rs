@@ -63,11 +63,3 @@ fn item(key: &ApiKeyView, now: Timestamp, action: Option<AnyView>) -> AnyView {
     let title = key_name(key);
     view! { <Item icon=IconName::Key title facts>{action}</Item> }.into_any()
 }
-
-/// Summarises a change to the key with this handle, for the page on which the admin verifies again (a step-up).
-pub async fn summarize_change(admin: &Management, handle: &Text, action: String) -> UiResult<ActionSummary> {
-    let key = admin.api_keys().get(handle.text()).await?;
-    Ok(ActionSummary::new(action)
-        .detail(t!("console-api-key"), key.label())
-        .detail(t!("console-api-key", "owner"), key.owner))
-}

@@ -2,21 +2,20 @@
 
 use postern_admin::{AccountPage, ApiKeyView};
 
-use super::description::{key_summary, summarize_change};
-use crate::describe_chosen_account;
+use super::description::key_summary;
 use crate::prelude::*;
 
 const PAGE: Page = paths::HAND_OVER_API_KEY;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<HandOverKey>(PAGE).summary(summarize))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<HandOverKey>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.require(ManageApplications)?;
 
     let key = admin.api_keys().get(&requested_id()).await?;
-    let chosen = frame.entered(HandOverKey::PATH, field!(HandOverKey.account), "");
+    let chosen = field!(HandOverKey.account).value_or("");
     let search = query("search");
     let people = find_people(&admin, search.as_deref().unwrap_or(&chosen)).await?;
     let search = search.unwrap_or_default();
@@ -36,18 +35,12 @@ async fn hand_over_key(id: Text, account: Text) -> UiResult {
     Ok(done(paths::API_KEYS, t!("console-hand-over-key", "done", name = key.label(), address = key.owner.as_str())))
 }
 
-async fn summarize(admin: Management, form: HandOverKey) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&admin, &form.account).await?;
-    let summary = summarize_change(&admin, &form.id, t!("console-hand-over-key")).await?;
-    Ok(summary.detail(t!("console-hand-over-key", "new-owner"), account))
-}
-
 pub fn view(frame: Frame, key: ApiKeyView, search: String, people: AccountPage) -> AnyView {
     let fields = fields(&key, people);
     let summary = key_summary(&key, frame.now);
-    let hidden = vec![(field!(HandOverKey.id), key.handle)];
+    let hidden = vec![(field!(HandOverKey.id), key.handle.clone())];
     let label = t!("console-search-people");
-    let search = view! { <Search page=PAGE label value=search hidden=hidden.clone() /> }.into_any();
+    let search = view! { <Search page=PAGE label value=search hidden=vec![("id", key.handle.clone())] /> }.into_any();
     let cancel = paths::API_KEYS.path();
 
     view! {
@@ -78,7 +71,7 @@ fn fields(key: &ApiKeyView, people: AccountPage) -> AnyView {
     let items = vec![effect, t!("console-hand-over-key", "rotation")];
 
     view! {
-        <PersonPicker name=field!(HandOverKey.account) legend people chosen unavailable />
+        <PersonPicker field=field!(HandOverKey.account) legend people chosen unavailable />
         {warning_banner(warning)}
         <Bullets items />
     }

@@ -3,15 +3,13 @@
 use postern_admin::{ApiKeyStatus, ApiKeyView};
 use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Report};
 
-use super::description::summarize_change;
 use crate::prelude::*;
+use crate::trial::describe_trial;
 
 const LIST: Page = paths::API_KEYS;
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .merge(form::<SuspendKey>(LIST).summary(summarize_suspend))
-        .merge(form::<ResumeKey>(LIST).summary(summarize_resume))
+    Router::new().merge(tried_form::<SuspendKey>(LIST)).merge(form::<ResumeKey>(LIST).trial().summary(summarize_resume))
 }
 
 pub fn suspend_button(key: &ApiKeyView) -> AnyView {
@@ -22,9 +20,9 @@ pub fn resume_button(key: &ApiKeyView) -> AnyView {
     button(ResumeKey::PATH, (field!(ResumeKey.id), key.handle.clone()), t!("console-resume-key"), key)
 }
 
-fn button(action: &'static str, id: (&'static str, String), label: String, key: &ApiKeyView) -> AnyView {
+fn button(action: &'static str, id: (FormField, String), label: String, key: &ApiKeyView) -> AnyView {
     let described = t!("console-action-on", action = label.as_str(), name = key.label());
-    view! { <ButtonForm once=true action hidden=vec![id] label described kind=Kind::Quiet /> }.into_any()
+    view! { <ButtonForm action hidden=vec![id] label described kind=Kind::Quiet /> }.into_any()
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm<Console>)]
@@ -35,11 +33,6 @@ async fn suspend_key(id: Text) -> UiResult {
 
     let name = keys.get(id.text()).await?.label();
     Ok(done(LIST, t!("console-suspend-key", "done", name = name)))
-}
-
-async fn summarize_suspend(admin: Management, form: SuspendKey) -> UiResult<ActionSummary> {
-    let summary = summarize_change(&admin, &form.id, t!("console-suspend-key")).await?;
-    Ok(summary.consequence(t!("console-suspend-key", "text")).destructive())
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/resume", protocol = HtmlForm<Console>)]
@@ -62,6 +55,5 @@ async fn summarize_resume(admin: Management, form: ResumeKey) -> UiResult<Action
         (key.status == ApiKeyStatus::Suspended(Report)).then(|| t!("console-resume-key", "reported"))
     };
 
-    let summary = summarize_change(&admin, &form.id, t!("console-resume-key")).await?;
-    Ok(warning.into_iter().fold(summary.consequence(t!("console-resume-key", "text")), ActionSummary::consequence))
+    Ok(warning.into_iter().fold(describe_trial(&admin).await?, ActionSummary::consequence))
 }

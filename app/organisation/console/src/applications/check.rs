@@ -84,14 +84,14 @@ fn check_form(id: String, search: String, people: AccountPage, chosen: Vec<Strin
     let fields = vec![("id", id)];
     let url = url.map(|value| {
         let label = t!("console-app-check", "url");
-        view! { <TextField name="url" label value mono=true maxlength=2048 autocomplete="off" /> }
+        view! { <TextField field="url" label value mono=true maxlength=2048 autocomplete="off" /> }
     });
 
     view! {
         <form method="get" action=PAGE.path() class="form" novalidate=true>
             <Hidden fields />
             <PeopleSearch value=search />
-            <PersonPicker name="person" legend=t!("console-person") people chosen />
+            <PersonPicker field="person" legend=t!("console-person") people chosen />
             {url}
             <div class="actions"><Submit label=t!("console-check") /></div>
         </form>

@@ -3,7 +3,7 @@
 use postern_applications::Source;
 use postern_management::{AdmittedPeople, ApplicationView, ConnectionKind};
 
-use super::page::{Tab, parents, summarize};
+use super::page::{Tab, parents};
 use crate::prelude::*;
 
 const PAGE: Page = paths::DELETE_APPLICATION;
@@ -12,7 +12,7 @@ const PAGE: Page = paths::DELETE_APPLICATION;
 const MAX_NAMED: usize = 20;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Remove>(paths::APPLICATION).summary(summarize_remove))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Remove>(paths::APPLICATION))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -31,10 +31,6 @@ async fn remove(id: Text) -> UiResult {
     let name = admin.applications().get(id.text()).await?.application.name;
     admin.applications().remove(id.text()).await?;
     Ok(done(paths::APPLICATIONS, t!("console-app-deleted", name = name)))
-}
-
-async fn summarize_remove(admin: Management, form: Remove) -> UiResult<ActionSummary> {
-    Ok(summarize(&admin, t!("console-app-delete"), &form.id).await?.destructive())
 }
 
 pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople) -> AnyView {

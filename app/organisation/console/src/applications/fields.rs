@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use postern_admin::AdminRefusal;
-use postern_applications::{Algorithm, ApplicationFields, InvalidField, MAX_ENTRIES, MAX_URI_LEN, RemoteUser, Scope};
+use postern_applications::{Algorithm, ApplicationFields, MAX_ENTRIES, MAX_URI_LEN, RemoteUser, Scope};
 use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
@@ -18,28 +17,18 @@ const REFRESH_LIFETIME_HOURS: [u64; 8] = [1, 8, 24, 7 * 24, 30 * 24, 90 * 24, 18
 /// The maximum length of a list field, in characters. It fits the largest allowed number of URIs, each on its own line.
 const MAX_LIST_CHARS: usize = MAX_ENTRIES * (MAX_URI_LEN + 1);
 
-/// Renders the fields of an application's form. They show the `saved` values or, if the form was refused, the values
-/// that the admin entered.
+/// Renders the fields that the forms for adding and changing an application share.
 pub struct Fields<'a> {
+    /// The path of the form.
+    form: &'static str,
     saved: &'a ApplicationFields,
-    /// The flash message with the entered values, if the form was refused.
-    entered: Option<&'a FlashMessage>,
-    /// What the refused form showed when it was opened.
+    /// What a refused form showed when it was opened.
     baseline: Option<Baseline>,
-    invalid: Option<InvalidField>,
 }
 
 impl<'a> Fields<'a> {
-    pub fn new(saved: &'a ApplicationFields, flash: &'a FlashMessage) -> Self {
-        let refusal = flash.refusal_as::<AdminRefusal>();
-        let invalid = match refusal {
-            Some(AdminRefusal::InvalidApplication(field)) => Some(field),
-            Some(AdminRefusal::ApplicationNameTaken) => Some(InvalidField::Name),
-            Some(AdminRefusal::InvalidHost { .. }) => Some(InvalidField::Hosts),
-            Some(AdminRefusal::RadiusClientTaken { .. }) => Some(InvalidField::RadiusClients),
-            _ => None,
-        };
-        Self { saved, entered: flash.echoed("name").is_some().then_some(flash), baseline: None, invalid }
+    pub const fn new(form: &'static str, saved: &'a ApplicationFields) -> Self {
+        Self { form, saved, baseline: None }
     }
 
     /// Sets the values that the form showed when it was opened. With this baseline, the fields combine the admin's
@@ -48,53 +37,41 @@ impl<'a> Fields<'a> {
         Self { baseline, ..self }
     }
 
-    /// Returns the flash message that holds the entered value of this field. Returns `None` if no form was refused, or
-    /// if the admin did not change the field.
-    fn entered(&self, name: &str) -> Option<&FlashMessage> {
-        let flash = self.entered?;
-        let is_untouched =
-            self.baseline.as_ref().is_some_and(|it| it.contains(name, &words(flash.echoed_values(name))));
-        (!is_untouched).then_some(flash)
+    /// Returns the field `name`. If the admin did not change it, it shows what is saved now.
+    fn field(&self, name: &'static str) -> FormField {
+        let field = FormField::new(self.form, name);
+        let entered = words(field.submitted().iter().flatten().map(String::as_str));
+        field.only_if(self.baseline.as_ref().is_none_or(|baseline| !baseline.contains(name, &entered)))
     }
 
-    /// Returns the values of a list field. If both the admin and somebody else have changed the list, the additions and
-    /// removals of both are applied.
-    fn values(&self, name: &str, saved: Option<&[String]>) -> Vec<String> {
+    /// Returns a list field and its entries. If both the admin and somebody else have changed the list, the additions
+    /// and removals of both are applied.
+    fn entries(&self, name: &'static str, saved: Option<&[String]>) -> (FormField, Vec<String>) {
         let saved = saved.unwrap_or_default();
-        let Some(flash) = self.entered(name) else { return saved.to_vec() };
-
-        let entered = flash.echoed_values(name);
-        match &self.baseline {
-            Some(baseline) if !baseline.contains(name, &saved) => baseline.merge_list(name, &words(entered), saved),
-            _ => entered.map(str::to_owned).collect(),
+        let field = self.field(name);
+        match (field.submitted(), &self.baseline) {
+            (Some(entered), Some(baseline)) if !baseline.contains(name, &saved) => {
+                (name.into(), baseline.merge_list(name, &words(entered.iter().map(String::as_str)), saved))
+            }
+            _ => (field, saved.to_vec()),
         }
     }
 
-    pub fn value(&self, name: &str, saved: Option<&str>) -> String {
-        self.entered(name).and_then(|flash| flash.echoed(name)).or(saved).unwrap_or_default().to_owned()
-    }
-
-    pub fn is_refused(&self, name: &str) -> bool {
-        self.invalid.as_ref().is_some_and(|field| field.name() == name)
-    }
-
     fn line(&self, name: &'static str, saved: Option<&str>, label: String, hint: String) -> AnyView {
-        let value = self.value(name, saved);
-        let refused = self.is_refused(name);
+        let field = self.field(name);
+        let value = saved.unwrap_or_default();
         let presence = if name == "name" { Presence::Required } else { Presence::Optional };
-        view! { <TextField name label value hint refused presence maxlength=MAX_URI_LEN autocomplete="off" /> }
-            .into_any()
+        view! { <TextField field label value hint presence maxlength=MAX_URI_LEN autocomplete="off" /> }.into_any()
     }
 
     fn list(&self, name: &'static str, saved: Option<&[String]>, label: String, hint: String) -> AnyView {
-        let value = self.values(name, saved).join("\n");
-        let refused = self.is_refused(name);
-        view! { <TextArea name label value hint refused rows=2 maxlength=MAX_LIST_CHARS mono=true /> }.into_any()
+        let (field, entries) = self.entries(name, saved);
+        let value = entries.join("\n");
+        view! { <TextArea field label value hint rows=2 maxlength=MAX_LIST_CHARS mono=true /> }.into_any()
     }
 
-    fn checkbox(&self, name: &'static str, saved: bool, label: String, hint: String) -> AnyView {
-        let checked = !self.value(name, saved.then_some("yes")).is_empty();
-        view! { <Checkbox name label hint checked /> }.into_any()
+    fn checkbox(&self, name: &'static str, checked: bool, label: String, hint: String) -> AnyView {
+        view! { <Checkbox field=self.field(name) label hint checked /> }.into_any()
     }
 
     pub fn name(&self) -> AnyView {
@@ -128,13 +105,13 @@ impl<'a> Fields<'a> {
     }
 
     pub fn remote_user(&self) -> AnyView {
-        let name = "remote_user";
+        let field = self.field("remote_user");
         let mut options = vec![(String::new(), t!("console-app-remote-user", "default"))];
         options.extend(RemoteUser::iter().map(|it| (it.name().to_owned(), remote_user_label(it))));
-        let chosen = self.value(name, self.saved.remote_user.as_deref());
+        let chosen = self.saved.remote_user.clone().unwrap_or_default();
         view! {
             <div class="field">
-                <Select name label=t!("console-app-remote-user") options chosen />
+                <Select field label=t!("console-app-remote-user") options chosen />
                 {hint_line(t!("console-app-remote-user", "hint"))}
             </div>
         }
@@ -184,7 +161,7 @@ impl<'a> Fields<'a> {
     /// Renders the two logout fields, collapsed if both are empty.
     pub fn collapsed_logout_uris(&self) -> AnyView {
         let names = ["post_logout_redirect_uris", "backchannel_logout_uri"];
-        let open = names.into_iter().any(|name| !self.value(name, None).is_empty());
+        let open = names.into_iter().any(|name| !self.field(name).value_or("").is_empty());
         let fields = vec![self.post_logout_uris(), self.backchannel_uri()];
         view! { <Disclosure summary=optional(&t!("console-app-logout")) open>{fields}</Disclosure> }.into_any()
     }
@@ -205,10 +182,10 @@ impl<'a> Fields<'a> {
     }
 
     fn scopes(&self, name: &'static str, saved: Option<&[String]>, legend: String, hint: String) -> AnyView {
-        let chosen = self.values(name, saved);
+        let (field, chosen) = self.entries(name, saved);
         let chip = |scope: Scope| {
             let checked = chosen.iter().any(|it| it == scope.name());
-            view! { <CheckboxChip name value=scope.name() label=scope.name() checked /> }.into_any()
+            view! { <CheckboxChip field value=scope.name() label=scope.name() checked /> }.into_any()
         };
         let chips: Vec<_> = Scope::optional().into_iter().map(chip).collect();
 
@@ -216,19 +193,19 @@ impl<'a> Fields<'a> {
     }
 
     pub fn refresh_lifetime(&self) -> AnyView {
-        let name = "refresh_lifetime";
+        let field = self.field("refresh_lifetime");
         let saved = self.saved.refresh_lifetime;
         let lifetimes: BTreeSet<u64> = REFRESH_LIFETIME_HOURS.iter().map(|hours| hours * 3600).chain(saved).collect();
         let options: Vec<_> = lifetimes.into_iter().map(|secs| (secs.to_string(), after_last_use(secs))).collect();
-        let chosen = self.value(name, saved.map(|secs| secs.to_string()).as_deref());
-        view! { <Select name label=t!("console-app-refresh-lifetime") options chosen /> }.into_any()
+        let chosen = saved.map(|secs| secs.to_string()).unwrap_or_default();
+        view! { <Select field label=t!("console-app-refresh-lifetime") options chosen /> }.into_any()
     }
 
     pub fn algorithm(&self) -> AnyView {
-        let name = "algorithm";
+        let field = self.field("algorithm");
         let options: Vec<_> = Algorithm::iter().map(|it| (it.name().to_owned(), it.name().to_owned())).collect();
-        let chosen = self.value(name, self.saved.algorithm.as_deref());
-        view! { <Select name label=t!("console-app-algorithm") options chosen /> }.into_any()
+        let chosen = self.saved.algorithm.clone().unwrap_or_default();
+        view! { <Select field label=t!("console-app-algorithm") options chosen /> }.into_any()
     }
 }
 
@@ -247,12 +224,6 @@ pub fn after_last_use(secs: u64) -> String {
 
 fn optional(label: &str) -> String {
     t!("console-app-optional", label = label)
-}
-
-/// Returns "Yes" if the checkbox is checked, and an empty string if not. The summary on the step-up page leaves out
-/// empty values.
-pub fn yes_if_checked(checkbox: &Text) -> String {
-    if checkbox.is_checked() { t!("console-settings-yes") } else { String::new() }
 }
 
 /// Splits the values of a field at white space.

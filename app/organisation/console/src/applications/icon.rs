@@ -3,7 +3,7 @@
 use postern_applications::{IconImage, Source};
 use postern_management::ApplicationView;
 
-use super::page::{Tab, parents, summarize};
+use super::page::{Tab, parents};
 use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION_ICON;
@@ -11,8 +11,8 @@ const PAGE: Page = paths::APPLICATION_ICON;
 pub fn routes() -> Router<Console> {
     Router::new()
         .route(PAGE.path(), get(load_page))
-        .merge(form::<UploadIcon>(PAGE).upload(FileKind::Binary).summary(summarize_upload_icon))
-        .merge(form::<RemoveIcon>(paths::APPLICATION).summary(summarize_remove_icon))
+        .merge(tried_form::<UploadIcon>(PAGE).upload(FileKind::Binary))
+        .merge(tried_form::<RemoveIcon>(paths::APPLICATION))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -27,15 +27,11 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm<Console>)]
-pub(crate) async fn upload_icon(id: Text, file: SecretText) -> UiResult {
+async fn upload_icon(id: Text, file: SecretText) -> UiResult {
     let admin: Management = extract_with_state(&UploadIcon::state()).await?;
     let file = file.bytes().unwrap_or_default();
     admin.applications().set_icon(id.text(), Some(file)).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "saved")).for_id(id.text()))
-}
-
-async fn summarize_upload_icon(admin: Management, form: UploadIcon) -> UiResult<ActionSummary> {
-    summarize(&admin, t!("console-app-icon", "upload"), &form.id).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm<Console>)]
@@ -43,10 +39,6 @@ async fn remove_icon(id: Text) -> UiResult {
     let admin: Management = extract_with_state(&RemoveIcon::state()).await?;
     admin.applications().set_icon(id.text(), None).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "removed")).for_id(id.text()))
-}
-
-async fn summarize_remove_icon(admin: Management, form: RemoveIcon) -> UiResult<ActionSummary> {
-    summarize(&admin, t!("console-app-icon", "remove"), &form.id).await
 }
 
 pub fn view(frame: Frame, application: &ApplicationView, has_icon: bool) -> AnyView {
@@ -63,7 +55,7 @@ pub fn view(frame: Frame, application: &ApplicationView, has_icon: bool) -> AnyV
         <ConsolePage frame title=t!("console-app-icon") parents emblem>
             <Form action=UploadIcon::PATH multipart=true hidden label cancel>
                 <FileField
-                    name=field!(UploadIcon.file)
+                    field=field!(UploadIcon.file)
                     label=t!("console-app-icon-file")
                     hint
                     accept="image/png,image/webp"
@@ -79,7 +71,7 @@ fn remove_button(application: &ApplicationView) -> AnyView {
     let hidden = vec![(field!(RemoveIcon.id), application.id.clone())];
     let label = t!("console-app-icon", "remove");
     view! {
-        <div class="actions"><ButtonForm once=true action=RemoveIcon::PATH label hidden kind=Kind::Outlined /></div>
+        <div class="actions"><ButtonForm action=RemoveIcon::PATH label hidden kind=Kind::Outlined /></div>
     }
     .into_any()
 }

@@ -22,7 +22,7 @@ mod choice;
 mod connection;
 mod delete;
 mod fields;
-pub mod icon;
+mod icon;
 mod list;
 mod new;
 mod new_from_recipe;
@@ -43,6 +43,9 @@ mod tabs;
 
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;
+
+pub(super) use access::{age, member_label};
+pub(super) use fields::{after_last_use, remote_user_label};
 
 use axum::Router;
 

@@ -5,7 +5,7 @@ use postern_applications::ApplicationFields;
 use postern_management::{ApplicationAdmins, ApplicationCredentials, ConnectionSettings, GroupView};
 
 use super::access::{initial_fields, initial_radius_fields, parse_initial_fields};
-use super::fields::{Fields, entries, host_entries, yes_if_checked};
+use super::fields::{Fields, entries, host_entries};
 use super::page::Tab;
 use super::secrets::show_credentials;
 use crate::prelude::*;
@@ -22,21 +22,9 @@ pub fn routes() -> Router<Console> {
         .route(PROXY.path(), get(load_proxy_form))
         .route(OPENID.path(), get(load_openid_form))
         .route(RADIUS.path(), get(load_radius_form))
-        .merge(form::<AddProxy>(PROXY).summary(summarize_add_proxy))
-        .merge(form::<AddOpenid>(OPENID).summary(summarize_add_openid))
-        .merge(form::<AddRadius>(RADIUS).summary(summarize_add_radius))
-}
-
-pub fn summarize(name: &Text, everyone: &Text, groups: &[String], level: &Text) -> UiResult<ActionSummary> {
-    let who = match groups {
-        _ if everyone.is_checked() => t!("console-access-everyone"),
-        [] => t!("console-access-nobody"),
-        groups => groups.join(", "),
-    };
-    Ok(ActionSummary::new(t!("console-app-add"))
-        .detail(t!("console-name"), name.text())
-        .detail(t!("console-who"), who)
-        .detail(t!("console-level"), level_name(parse(level.text(), Field::Level)?)))
+        .merge(tried_form::<AddProxy>(PROXY))
+        .merge(tried_form::<AddOpenid>(OPENID))
+        .merge(tried_form::<AddRadius>(RADIUS))
 }
 
 pub fn client_type(is_public: bool) -> String {
@@ -78,13 +66,6 @@ async fn add_proxy(
     Ok(show_connection(&credentials.id, t!("console-app-added-proxy", name = name.text().trim()), note))
 }
 
-async fn summarize_add_proxy(_: SignedIn, form: AddProxy) -> UiResult<ActionSummary> {
-    let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
-    Ok(summary
-        .detail(t!("console-app-hosts"), form.hosts.text())
-        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
-}
-
 #[server(prefix = "/forms", endpoint = "admin/applications/add-openid", protocol = HtmlForm<Console>)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn add_openid(
@@ -115,16 +96,6 @@ async fn add_openid(
     register_and_show_secret(&console, &admin, OPENID, name, &fields, None, enrol.is_checked()).await
 }
 
-async fn summarize_add_openid(_: SignedIn, form: AddOpenid) -> UiResult<ActionSummary> {
-    Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
-        .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
-        .detail(t!("console-type"), client_type(form.kind.text() == PUBLIC))
-        .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
-        .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
-        .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
-        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
-}
-
 #[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm<Console>)]
 async fn add_radius(
     name: Text,
@@ -145,12 +116,6 @@ async fn add_radius(
         ..parse_initial_fields(&everyone, &group, &level)?
     };
     register_and_show_secret(&console, &admin, RADIUS, name, &fields, None, false).await
-}
-
-async fn summarize_add_radius(_: SignedIn, form: AddRadius) -> UiResult<ActionSummary> {
-    Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
-        .detail(t!("console-radius-clients"), form.radius_clients.text())
-        .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
 }
 
 /// Registers the application that was submitted on `page`, and shows its new secret. A public client has no secret, so
@@ -204,9 +169,9 @@ fn show_connection(id: &str, outcome: String, note: Option<String>) -> Reply {
 pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSettings) -> AnyView {
     let content = if settings.issuer.starts_with("https:") {
         let empty = ApplicationFields::default();
-        let fields = Fields::new(&empty, &frame.flash);
+        let fields = Fields::new(AddProxy::PATH, &empty);
         let hosts = fields.hosts(t!("console-app-hosts", "new-hint"));
-        add_form(AddProxy::PATH, (fields.name(), hosts, initial_fields(groups, &frame.flash)).into_any())
+        add_form(AddProxy::PATH, (fields.name(), hosts, initial_fields(AddProxy::PATH, groups)).into_any())
     } else {
         warning_banner(t!("console-app-proxy", "not-ready"))
     };
@@ -215,15 +180,13 @@ pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSet
 
 pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let empty = ApplicationFields::default();
-    let fields = Fields::new(&empty, &frame.flash);
+    let fields = Fields::new(AddOpenid::PATH, &empty);
 
-    let name = field!(AddOpenid.kind);
-    let is_public = fields.value(name, None) == PUBLIC;
-
+    let field = field!(AddOpenid.kind);
     let card = |value: &str, hint: String| {
         let label = client_type(value == PUBLIC);
-        let checked = is_public == (value == PUBLIC);
-        view! { <RadioCard name value=value.to_owned() label hints=vec![hint] checked /> }.into_any()
+        let checked = value != PUBLIC;
+        view! { <RadioCard field value=value.to_owned() label hints=vec![hint] checked /> }.into_any()
     };
     let cards = vec![
         card("confidential", t!("console-app-client-type", "confidential-hint")),
@@ -236,7 +199,7 @@ pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         fields.redirect_uris(),
         fields.collapsed_logout_uris(),
         kind,
-        initial_fields(groups, &frame.flash),
+        initial_fields(AddOpenid::PATH, groups),
     )
         .into_any();
     form_view(frame, t!("console-app-openid"), add_form(AddOpenid::PATH, fields))
@@ -244,8 +207,8 @@ pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
 
 pub fn radius_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let empty = ApplicationFields::default();
-    let fields = Fields::new(&empty, &frame.flash);
-    let fields = vec![fields.name(), fields.radius_clients(), initial_radius_fields(groups, &frame.flash)];
+    let fields = Fields::new(AddRadius::PATH, &empty);
+    let fields = vec![fields.name(), fields.radius_clients(), initial_radius_fields(AddRadius::PATH, groups)];
     form_view(frame, t!("console-radius"), add_form(AddRadius::PATH, fields.into_any()))
 }
 

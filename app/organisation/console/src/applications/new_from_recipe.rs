@@ -5,8 +5,8 @@ use postern_management::recipes::Recipe;
 use postern_management::{ApplicationAdmins, GroupView};
 
 use super::access::{initial_fields, parse_initial_fields};
-use super::fields::{Fields, yes_if_checked};
-use super::new::{add_form, form_view, register_and_show_secret, summarize};
+use super::fields::Fields;
+use super::new::{add_form, form_view, register_and_show_secret};
 use crate::prelude::*;
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
@@ -16,9 +16,7 @@ const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 const ME: &str = "@me";
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
-        .merge(form::<AddFromRecipe>(PAGE).summary(summarize_add_from_recipe))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<AddFromRecipe>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -66,38 +64,27 @@ async fn add_from_recipe(
     register_and_show_secret(&console, &admin, PAGE, name, &fields, administrators.as_ref(), enrol.is_checked()).await
 }
 
-async fn summarize_add_from_recipe(_: SignedIn, form: AddFromRecipe) -> UiResult<ActionSummary> {
-    Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
-        .detail(t!("console-recipe"), form.id.text())
-        .detail(t!("console-recipe-address"), form.url.text())
-        .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
-        .detail(t!("console-recipe-administrators"), administrators_label(form.administrators.text()))
-        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol)))
-}
-
 pub fn view(frame: Frame, recipe: &Recipe, groups: Vec<GroupView>) -> AnyView {
     let proposed = ApplicationFields { name: Some(recipe.name.clone()), ..ApplicationFields::default() };
-    let fields = Fields::new(&proposed, &frame.flash);
+    let fields = Fields::new(AddFromRecipe::PATH, &proposed);
     let hidden = vec![(field!(AddFromRecipe.id), recipe.id.clone())];
 
     let address = recipe.example_url.as_deref().map(|example| address_fields(&fields, recipe, example));
-    let administrators = recipe.roles.admin.is_some().then(|| administrators_field(&frame.flash, &groups));
+    let administrators = recipe.roles.admin.is_some().then(|| administrators_field(&groups));
     let content = vec![
         view! { <Hidden fields=hidden /> }.into_any(),
         address.into_any(),
         fields.name(),
         administrators.into_any(),
-        initial_fields(groups, &frame.flash),
+        initial_fields(AddFromRecipe::PATH, groups),
     ];
 
     form_view(frame, recipe.name.clone(), add_form(AddFromRecipe::PATH, content.into_any()))
 }
 
 fn address_fields(fields: &Fields<'_>, recipe: &Recipe, example: &str) -> AnyView {
-    let name = field!(AddFromRecipe.url);
+    let field = field!(AddFromRecipe.url);
     let label = t!("console-recipe-address");
-    let value = fields.value(name, None);
-    let refused = fields.is_refused(InvalidField::RecipeUrl.name());
 
     let meaning = match &recipe.url_hint {
         Some(hint) => hint.get().replace('`', ""),
@@ -105,13 +92,12 @@ fn address_fields(fields: &Fields<'_>, recipe: &Recipe, example: &str) -> AnyVie
     };
     let hint = format!("{meaning} {}", t!("console-recipe-address", "example", url = example));
 
-    let field = view! { <TextField name label value hint refused inputmode="url" autocomplete="off" /> };
+    let field = view! { <TextField field label hint inputmode="url" autocomplete="off" /> };
     (field, fields.allow_http()).into_any()
 }
 
-fn administrators_field(flash: &FlashMessage, groups: &[GroupView]) -> AnyView {
-    let name = field!(AddFromRecipe.administrators);
-    let chosen = flash.echoed(name).unwrap_or(ME).to_owned();
+fn administrators_field(groups: &[GroupView]) -> AnyView {
+    let field = field!(AddFromRecipe.administrators);
 
     let values = std::iter::once(ME).chain(groups.iter().map(|group| group.name.as_str()));
     let mut options: Vec<_> = values.map(|value| (value.to_owned(), administrators_label(value))).collect();
@@ -119,7 +105,7 @@ fn administrators_field(flash: &FlashMessage, groups: &[GroupView]) -> AnyView {
 
     view! {
         <div class="field">
-            <Select name label=t!("console-recipe-administrators") options chosen />
+            <Select field label=t!("console-recipe-administrators") options chosen=ME />
             {hint_line(t!("console-recipe-administrators", "hint"))}
         </div>
     }

@@ -60,22 +60,14 @@ pub fn replace_secret_button(frame: &Frame, application: &ApplicationView) -> Op
     let can_replace = application.settings.public != Some(true)
         && can_change(frame, application)
         && !application.warnings.contains(&Warning::PreviousSecret);
-    let hidden = vec![("id", application.id.clone())];
+    let hidden = vec![("id".into(), application.id.clone())];
     let label = t!("console-app-replace-secret");
-    can_replace.then(|| {
-        view! { <ButtonForm once=true action=paths::REPLACE_SECRET hidden label kind=Kind::Quiet /> }.into_any()
-    })
+    can_replace.then(|| view! { <ButtonForm action=paths::REPLACE_SECRET hidden label kind=Kind::Quiet /> }.into_any())
 }
 
 /// Returns the breadcrumb for a subpage of an application's page.
 pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
     vec![NavLink::new(&application.name, application_url(&application.id))]
-}
-
-/// Summarises an action on the application with this ID, for the page on which the admin verifies again (a step-up).
-pub async fn summarize(admin: &Management, action: String, id: &Text) -> UiResult<ActionSummary> {
-    let application = admin.applications().get(id.text()).await?.application;
-    Ok(ActionSummary::new(action).detail(t!("console-app"), application.name))
 }
 
 pub fn kind_name(kind: ConnectionKind) -> String {

@@ -4,13 +4,13 @@
 use crate::prelude::*;
 
 pub fn routes() -> Router<Console> {
-    form::<RemovePreviousSecret>(paths::APPLICATION).summary(summarize).into()
+    tried_form::<RemovePreviousSecret>(paths::APPLICATION).into()
 }
 
 pub fn remove_button(id: &str) -> AnyView {
     let hidden = vec![(field!(RemovePreviousSecret.id), id.to_owned())];
     let label = t!("console-app-remove-secret");
-    view! { <ButtonForm once=true action=RemovePreviousSecret::PATH hidden label kind=Kind::Quiet /> }.into_any()
+    view! { <ButtonForm action=RemovePreviousSecret::PATH hidden label kind=Kind::Quiet /> }.into_any()
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm<Console>)]
@@ -18,12 +18,4 @@ async fn remove_previous_secret(id: Text) -> UiResult {
     let admin: Management = extract_with_state(&RemovePreviousSecret::state()).await?;
     admin.applications().remove_previous_secret(id.text()).await?;
     Ok(done(paths::APPLICATION, t!("console-app-remove-secret", "done")).for_id(id.text()))
-}
-
-async fn summarize(admin: Management, form: RemovePreviousSecret) -> UiResult<ActionSummary> {
-    let name = admin.applications().get(form.id.text()).await?.application.name;
-    Ok(ActionSummary::new(t!("console-app-remove-secret"))
-        .detail(t!("console-app"), &name)
-        .consequence(t!("console-app-remove-secret-text", name = name))
-        .destructive())
 }

@@ -4,13 +4,13 @@ use postern_applications::Warning;
 use postern_management::{ApplicationCredentials, ConnectionSettings};
 
 use super::connection::{client_values, copy, recipe_tab, scopes};
-use super::page::{self, Tab, summarize};
+use super::page::{self, Tab};
 use super::radius;
 use super::recipe::AppliedRecipe;
 use crate::prelude::*;
 
 pub fn routes() -> Router<Console> {
-    form::<ReplaceSecret>(paths::APPLICATION).summary(summarize_replace_secret).into()
+    tried_form::<ReplaceSecret>(paths::APPLICATION).into()
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm<Console>)]
@@ -24,13 +24,6 @@ async fn replace_secret(id: Text) -> UiResult {
     let settings = admin.applications().connection_settings().await?;
     let credentials = admin.applications().replace_secret(id.text()).await?;
     Ok(show_credentials(&admin, frame, name, credentials, None, &settings).await)
-}
-
-async fn summarize_replace_secret(admin: Management, form: ReplaceSecret) -> UiResult<ActionSummary> {
-    let summary = summarize(&admin, t!("console-app-replace-secret"), &form.id).await?;
-    Ok(summary
-        .consequence(t!("console-app-replace-secret", "both"))
-        .consequence(t!("console-app-replace-secret", "then")))
 }
 
 /// Responds to a form with the page that shows an application's new credentials. The page is the direct response,

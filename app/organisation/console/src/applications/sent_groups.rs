@@ -1,6 +1,5 @@
 //! The panel of the groups that an application receives, and its form.
 
-use itertools::Itertools;
 use postern_applications::{ApplicationFields, GroupAttribute, InvalidField, SentGroup, SentGroups};
 use postern_management::{ApplicationView, ConnectionKind};
 use strum::IntoEnumIterator as _;
@@ -10,7 +9,7 @@ use super::page::{Tab, can_change};
 use crate::prelude::*;
 
 pub fn routes() -> Router<Console> {
-    Router::new().merge(form::<SendGroups>(paths::APPLICATION).summary(summarize))
+    Router::new().merge(tried_form::<SendGroups>(paths::APPLICATION))
 }
 
 /// Saves which groups an application receives. `sent_as` has the name to send for each row that the form showed, and
@@ -48,10 +47,10 @@ async fn send_groups(
 impl SendGroups {
     /// Applies the form to the saved list of groups. Only `send_all` switches back to sending all groups. Removing the
     /// last row leaves an empty list, which sends none.
-    fn apply(&self, saved: &ApplicationFields) -> Result<SentGroups, AdminRefusal> {
+    fn apply(&self, saved: &ApplicationFields) -> UiResult<SentGroups> {
         let invalid = || AdminRefusal::InvalidApplication(InvalidField::SendGroups);
         if self.baseline.optional().is_some_and(|shown| shown != baseline_of(saved).0) {
-            return Err(AdminRefusal::ApplicationChanged);
+            return Err(AdminRefusal::ApplicationChanged.into());
         }
 
         let list = saved_list(saved);
@@ -60,33 +59,18 @@ impl SendGroups {
             return Ok(SentGroups::All);
         }
         if self.sent_as.len() != list.entries().len() {
-            return Err(invalid());
+            return Err(invalid().into());
         }
 
         let rows = list.entries().iter().zip(&self.sent_as).enumerate();
         let kept = rows.filter(|(position, _)| !self.remove.contains(&position.to_string()));
-        let kept = kept.map(|(_, (row, name))| SentGroup::new(row.source(), Some(name.as_str())));
-        let added = adds_row.then(|| SentGroup::new(self.new_group.text(), self.new_name.optional()));
-        kept.chain(added).collect::<Option<Vec<_>>>().map(SentGroups::Listed).ok_or_else(invalid)
+        let kept = kept.map(|(position, (row, name))| {
+            SentGroup::new(row.source(), Some(name.as_str())).ok_or_else(|| format!("sent_as[{position}]"))
+        });
+        let new_row = || SentGroup::new(self.new_group.text(), self.new_name.optional()).ok_or("new_name".to_owned());
+        let rows: Result<_, _> = kept.chain(adds_row.then(new_row)).collect();
+        rows.map(SentGroups::Listed).map_err(|field| UiError::from(invalid()).about(field))
     }
-}
-
-async fn summarize(admin: Management, form: SendGroups) -> UiResult<ActionSummary> {
-    let saved = admin.applications().get(form.id.text()).await?.application;
-    let groups = match form.apply(&saved.settings)? {
-        SentGroups::All => t!("console-sent-groups", "all"),
-        SentGroups::Listed(entries) if entries.is_empty() => t!("console-sent-groups", "none"),
-        SentGroups::Listed(entries) => {
-            let describe = |entry: &SentGroup| format!("{} → {}", group_label(entry), entry.name);
-            entries.iter().map(describe).join(", ")
-        }
-    };
-    let attribute = (saved.connection == ConnectionKind::Radius).then(|| attribute_label(form.radius_groups.text()));
-
-    Ok(ActionSummary::new(t!("console-app-save"))
-        .detail(t!("console-app"), saved.name)
-        .detail(t!("console-sent-groups"), groups)
-        .detail(t!("console-sent-groups", "attribute"), attribute.unwrap_or_default()))
 }
 
 /// Returns the groups that are sent to an application with these settings.
@@ -125,7 +109,7 @@ pub fn groups_panel(
     let list = saved_list(&application.settings);
     let hints = hints(application, &list, options.administrator_name);
     let content = if can_change(frame, application) {
-        groups_form(&frame.flash, application, &list, groups, hints, options.shows_secret)
+        groups_form(application, &list, groups, hints, options.shows_secret)
     } else {
         read_only(application, &list, hints)
     };
@@ -183,33 +167,29 @@ fn read_only(application: &ApplicationView, list: &SentGroups, hints: AnyView) -
 }
 
 fn groups_form(
-    flash: &FlashMessage,
     application: &ApplicationView,
     list: &SentGroups,
     groups: &[String],
     hints: AnyView,
     new_tab: bool,
 ) -> AnyView {
-    let nothing = FlashMessage::default();
-    let entered = if flash.echoed(field!(SendGroups.id)) == Some(application.id.as_str()) { flash } else { &nothing };
     // The refused form refers to rows by position, but somebody else may have moved or changed the rows since. Find the
     // position that each current row had in that form.
-    let shown = Baseline(entered.echoed(field!(SendGroups.baseline)).unwrap_or_default().to_owned());
+    let shown = Baseline(field!(SendGroups.baseline).value_or(""));
     let shown_at: Vec<_> = list.entries().iter().map(|row| shown.position("row", &row.to_string())).collect();
-    let conflicts = conflicts_banner(entered, &shown, &shown_at);
+    let conflicts = conflicts_banner(&shown, &shown_at);
 
     let fields = vec![
         (field!(SendGroups.id), application.id.clone()),
         (field!(SendGroups.tab), Tab::Connection.name().to_owned()),
         (field!(SendGroups.baseline), baseline_of(&application.settings).0),
     ];
-    let attribute =
-        (application.connection == ConnectionKind::Radius).then(|| attribute_field(application, entered, &shown));
-    let rows = rows(list, &|position, row| row_fields(position, row, entered, shown_at[position]));
-    let addition = addition_fields(list, groups, entered);
+    let attribute = (application.connection == ConnectionKind::Radius).then(|| attribute_field(application, &shown));
+    let rows = rows(list, &|position, row| row_fields(position, row, shown_at[position]));
+    let addition = addition_fields(list, groups);
 
     view! {
-        <PostForm once=true new_tab action=SendGroups::PATH class="sent-groups">
+        <PostForm new_tab action=SendGroups::PATH class="sent-groups">
             <Hidden fields />
             {conflicts}
             {attribute}
@@ -223,9 +203,10 @@ fn groups_form(
 
 /// Warns the admin that some of their edits could not be kept. This happens if they typed a name into a row, and
 /// somebody else has since changed or removed that row.
-fn conflicts_banner(entered: &FlashMessage, shown: &Baseline, shown_at: &[Option<usize>]) -> Option<AnyView> {
+fn conflicts_banner(shown: &Baseline, shown_at: &[Option<usize>]) -> Option<AnyView> {
     // Skip empty names, because a form without any rows comes back with one empty name.
-    let typed = entered.echoed_values(field!(SendGroups.sent_as)).enumerate().filter(|(_, name)| !name.is_empty());
+    let entered = field!(SendGroups.sent_as).submitted()?;
+    let typed = entered.iter().map(String::as_str).enumerate().filter(|(_, name)| !name.is_empty());
     let typed = typed.filter(|it| !shown.contains("name", it));
     let names: Vec<&str> =
         typed.filter(|(position, _)| !shown_at.contains(&Some(*position))).map(|(_, name)| name).collect();
@@ -257,31 +238,30 @@ fn rows(list: &SentGroups, name: &dyn Fn(usize, &SentGroup) -> AnyView) -> Optio
     })
 }
 
-/// Renders the inputs of one row. `shown_at` is the position that this row had in the refused form, whose values are in
-/// `entered`.
-fn row_fields(position: usize, row: &SentGroup, entered: &FlashMessage, shown_at: Option<usize>) -> AnyView {
+/// Renders the inputs of one row. `shown_at` is the position that this row had in the refused form.
+fn row_fields(position: usize, row: &SentGroup, shown_at: Option<usize>) -> AnyView {
     let group = group_label(row);
-    let name = field!(SendGroups.remove);
+    let field = field!(SendGroups.remove);
     let value = position.to_string();
-    let checked = shown_at.is_some_and(|at| entered.echoed_values(name).any(|removed| removed.parse() == Ok(at)));
+    let checked = shown_at.is_some_and(|at| field.is_checked(&at.to_string(), false));
     let label = t!("console-sent-groups", "remove", group = group.as_str(), name = row.name.as_str());
     let remove = view! {
         <label class="remove">
-            <input type="checkbox" name=name value=value checked=checked aria-label=label />
+            <input type="checkbox" name=field value=value checked=checked aria-label=label />
             <Icon name=IconName::Close />
         </label>
     };
 
-    let name = field!(SendGroups.sent_as);
-    let value = shown_at.and_then(|at| entered.echoed_values(name).nth(at)).unwrap_or(&row.name).to_owned();
-    let is_refused = SentGroup::new(row.source(), Some(&value)).is_none();
+    let field = field!(SendGroups.sent_as);
+    let value = shown_at.map_or_else(|| row.name.clone(), |at| field.at(at).value_or(&row.name));
+    let is_refused = shown_at.is_some_and(|at| field.at(at).is_invalid());
     let label = t!("console-sent-groups", "name-of", group = group.as_str());
 
     view! {
         <input
             class="input mono"
             type="text"
-            name=name
+            name=field
             value=value
             autocomplete="off"
             autocapitalize="off"
@@ -294,14 +274,9 @@ fn row_fields(position: usize, row: &SentGroup, entered: &FlashMessage, shown_at
     .into_any()
 }
 
-fn addition_fields(list: &SentGroups, groups: &[String], entered: &FlashMessage) -> AnyView {
-    let echoed = |name: &str| entered.echoed(name).unwrap_or_default().to_owned();
-    let chosen = echoed(field!(SendGroups.new_group));
-    let value = echoed(field!(SendGroups.new_name));
-    let checked = !echoed(field!(SendGroups.send_all)).is_empty();
-    let is_open = checked || !chosen.is_empty() || !value.is_empty();
-    let is_valid = SentGroup::new(&chosen, Some(value.trim()).filter(|name| !name.is_empty())).is_some();
-    let refused = !chosen.is_empty() && !is_valid && entered.refusal_as::<AdminRefusal>().is_some();
+fn addition_fields(list: &SentGroups, groups: &[String]) -> AnyView {
+    let fields = [field!(SendGroups.new_group), field!(SendGroups.new_name), field!(SendGroups.send_all)];
+    let is_open = fields.iter().any(|field| !field.value_or("").is_empty());
 
     let mut options = vec![
         (String::new(), t!("console-sent-groups", "choose")),
@@ -309,19 +284,17 @@ fn addition_fields(list: &SentGroups, groups: &[String], entered: &FlashMessage)
     ];
     options.extend(groups.iter().map(|name| (name.clone(), name.clone())));
     let send_all = (!list.is_all()).then(|| {
-        view! { <Checkbox name=field!(SendGroups.send_all) label=t!("console-sent-groups", "send-all") checked /> }
+        view! { <Checkbox field=field!(SendGroups.send_all) label=t!("console-sent-groups", "send-all") /> }
     });
 
     view! {
         <details open=is_open>
             <summary><Icon name=IconName::Plus />{t!("console-sent-groups", "add")}</summary>
-            <Select name=field!(SendGroups.new_group) label=t!("console-group") options chosen />
+            <Select field=field!(SendGroups.new_group) label=t!("console-group") options />
             <TextField
-                name=field!(SendGroups.new_name)
+                field=field!(SendGroups.new_name)
                 label=t!("console-sent-groups", "name")
                 hint=t!("console-sent-groups", "name-hint")
-                value
-                refused
                 presence=Presence::Optional
                 mono=true
                 autocomplete="off"
@@ -332,14 +305,13 @@ fn addition_fields(list: &SentGroups, groups: &[String], entered: &FlashMessage)
     .into_any()
 }
 
-fn attribute_field(application: &ApplicationView, entered: &FlashMessage, shown: &Baseline) -> AnyView {
-    let name = field!(SendGroups.radius_groups);
+fn attribute_field(application: &ApplicationView, shown: &Baseline) -> AnyView {
     let saved = application.settings.radius_groups.as_deref();
-    let chosen =
-        entered.echoed(name).filter(|_| shown.contains("attribute", &saved)).or(saved).unwrap_or_default().to_owned();
+    let field = field!(SendGroups.radius_groups).only_if(shown.contains("attribute", &saved));
+    let chosen = saved.unwrap_or_default();
     let values = std::iter::once("").chain(GroupAttribute::iter().map(GroupAttribute::name));
     let options: Vec<_> = values.map(|value| (value.to_owned(), attribute_label(value))).collect();
-    view! { <Select name label=t!("console-sent-groups", "attribute") options chosen /> }.into_any()
+    view! { <Select field label=t!("console-sent-groups", "attribute") options chosen /> }.into_any()
 }
 
 /// Returns the label for a value of `radius_groups`.

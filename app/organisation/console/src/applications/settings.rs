@@ -6,15 +6,15 @@ use postern_applications::{ApplicationFields, InvalidField, RemoteUser, Source};
 use postern_management::{ApplicationView, ConnectionKind};
 
 use super::baseline::Baseline;
-use super::fields::{Fields, after_last_use, entries, host_entries, remote_user_label, words, yes_if_checked};
+use super::fields::{Fields, after_last_use, entries, host_entries, remote_user_label, words};
 use super::new::client_type;
-use super::page::{self, Tab, can_change, summarize};
+use super::page::{self, Tab, can_change};
 use crate::prelude::*;
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 
 /// The list fields. If somebody else has changed the settings meanwhile, these are merged entry by entry.
-const LISTS: [&str; 6] = [
+const LISTS: [FormField; 6] = [
     field!(Change.hosts),
     field!(Change.redirect_uris),
     field!(Change.post_logout_redirect_uris),
@@ -24,7 +24,7 @@ const LISTS: [&str; 6] = [
 ];
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Change>(PAGE).summary(summarize_change))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Change>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -113,39 +113,14 @@ fn parse_lifetime(input: &Text) -> Result<Option<u64>, AdminRefusal> {
         .map_err(|_| AdminRefusal::InvalidApplication(InvalidField::RefreshLifetime))
 }
 
-async fn summarize_change(admin: Management, form: Change) -> UiResult<ActionSummary> {
-    let lifetime = parse_lifetime(&form.refresh_lifetime)?.map(after_last_use);
-    let remote_user = RemoteUser::from_name(form.remote_user.text()).map(remote_user_label);
-    // Only OpenID Connect applications have scopes, and only their form has redirect URIs.
-    let allowed_scopes = form.redirect_uris.optional().map(|_| with_openid(&form.allowed_scope)).unwrap_or_default();
-    Ok(summarize(&admin, t!("console-app-save"), &form.id)
-        .await?
-        .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-description"), form.description.text())
-        .detail(t!("console-app-start-page"), form.url.text())
-        .detail(t!("console-app-hosts"), form.hosts.text())
-        .detail(t!("console-app-remote-user"), remote_user.unwrap_or_default())
-        .detail(t!("console-app-allow-app-passwords"), yes_if_checked(&form.allow_app_passwords))
-        .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
-        .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
-        .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
-        .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
-        .detail(t!("console-app-scopes", "allowed"), allowed_scopes)
-        .detail(t!("console-app-scopes", "granted"), form.scope.join(", "))
-        .detail(t!("console-app-refresh-lifetime"), lifetime.unwrap_or_default())
-        .detail(t!("console-app-algorithm"), form.algorithm.text())
-        .detail(t!("console-radius-clients"), form.radius_clients.text())
-        .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
-}
-
 /// Formats the allowed scopes for display, with `openid` first. `openid` is always allowed, and listing it keeps "no
 /// other scopes" from looking like an unset value.
 fn with_openid(allowed_scopes: &[String]) -> String {
     [&["openid".to_owned()], allowed_scopes].concat().join(", ")
 }
 
-/// Returns the name of each form field with the value that the form shows for these settings, split into words.
-fn form_values(settings: &ApplicationFields) -> [(&'static str, Vec<String>); 16] {
+/// Returns each form field with the value that the form shows for these settings, split into words.
+fn form_values(settings: &ApplicationFields) -> [(FormField, Vec<String>); 16] {
     let list = |entries: &Option<Vec<String>>| entries.clone().unwrap_or_default();
     let checkbox = |is_checked: bool| words(is_checked.then_some("yes"));
     [
@@ -175,38 +150,37 @@ fn form_values(settings: &ApplicationFields) -> [(&'static str, Vec<String>); 16
 /// the whole value of each field, and also each single entry of the list fields.
 fn baseline_of(settings: &ApplicationFields) -> Baseline {
     let mut baseline = Baseline::default();
-    for (name, value) in form_values(settings) {
-        baseline = baseline.with(name, iter::once(&value));
-        if LISTS.contains(&name) {
-            baseline = baseline.with(name, value.iter());
+    for (field, value) in form_values(settings) {
+        baseline = baseline.with(field.name, iter::once(&value));
+        if LISTS.contains(&field) {
+            baseline = baseline.with(field.name, value.iter());
         }
     }
     baseline
 }
 
-/// Returns the names of the fields that somebody else has changed since the form was opened. `shown` has the values
+/// Returns the fields that somebody else has changed since the form was opened. `shown` has the values
 /// that the form showed then. If it is `None`, the result is empty.
-fn changed_meanwhile(saved: &ApplicationFields, shown: Option<&Baseline>) -> Vec<&'static str> {
+fn changed_meanwhile(saved: &ApplicationFields, shown: Option<&Baseline>) -> Vec<FormField> {
     let values = form_values(saved).into_iter();
-    let changed = values.filter(|(name, value)| shown.is_some_and(|shown| !shown.contains(name, value)));
-    changed.map(|(name, _)| name).collect()
+    let changed = values.filter(|(field, value)| shown.is_some_and(|shown| !shown.contains(field.name, value)));
+    changed.map(|(field, _)| field).collect()
 }
 
 pub fn settings_tab(frame: &Frame, application: &ApplicationView) -> AnyView {
     if can_change(frame, application) {
-        return settings_form(frame, application);
+        return settings_form(application);
     }
     let banner =
         (application.source != Source::Store).then(|| text_banner(Tone::Neutral, t!("admin-application-read-only")));
     (banner, read_only(&application.settings)).into_any()
 }
 
-fn settings_form(frame: &Frame, application: &ApplicationView) -> AnyView {
+fn settings_form(application: &ApplicationView) -> AnyView {
     let saved = &application.settings;
-    let flash = &frame.flash;
-    let shown = flash.echoed(field!(Change.baseline)).filter(|it| !it.is_empty()).map(|it| Baseline(it.to_owned()));
+    let shown = Some(field!(Change.baseline).value_or("")).filter(|it| !it.is_empty()).map(Baseline);
     let changed = changed_meanwhile(saved, shown.as_ref());
-    let fields = Fields::new(saved, flash).with_baseline(shown);
+    let fields = Fields::new(Change::PATH, saved).with_baseline(shown);
 
     let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.baseline), baseline_of(saved).0)];
     let connection = match application.connection {
@@ -235,7 +209,7 @@ fn settings_form(frame: &Frame, application: &ApplicationView) -> AnyView {
 }
 
 /// Shows the saved values of the `changed` fields.
-fn changes_panel(settings: &ApplicationFields, changed: &[&str]) -> AnyView {
+fn changes_panel(settings: &ApplicationFields, changed: &[FormField]) -> AnyView {
     let facts = labelled_settings(settings).into_iter().filter(|(field, ..)| changed.contains(field));
     let or_unset = |value: Option<String>| value.unwrap_or_else(|| t!("console-app-changed-meanwhile", "unset"));
     let facts = fact_list(facts.map(|(_, label, value)| (label, isolated(or_unset(value)))));
@@ -254,8 +228,8 @@ fn read_only(settings: &ApplicationFields) -> AnyView {
     view! { <Panel is_narrow=true>{facts}</Panel> }.into_any()
 }
 
-/// Returns each setting as its field name, its label, and its value if it has one.
-fn labelled_settings(settings: &ApplicationFields) -> [(&'static str, String, Option<String>); 17] {
+/// Returns each setting as its field, its label, and its value if it has one.
+fn labelled_settings(settings: &ApplicationFields) -> [(FormField, String, Option<String>); 17] {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
     let yes_if = |is_set: bool| is_set.then(|| t!("console-settings-yes"));
     let labelled = [
@@ -273,7 +247,7 @@ fn labelled_settings(settings: &ApplicationFields) -> [(&'static str, String, Op
             t!("console-app-allow-app-passwords"),
             yes_if(settings.allow_app_passwords == Some(true)),
         ),
-        ("public", t!("console-type"), settings.public.map(client_type)),
+        ("public".into(), t!("console-type"), settings.public.map(client_type)),
         (field!(Change.redirect_uris), t!("console-app-redirect-uris"), list(&settings.redirect_uris)),
         (field!(Change.allow_http), t!("console-app-allow-http"), yes_if(settings.allow_http == Some(true))),
         (

@@ -9,8 +9,7 @@ pub fn routes() -> Router<Console> {
 }
 
 pub fn rotate_button() -> AnyView {
-    view! { <ButtonForm once=true action=RotateSigningKeys::PATH label=t!("console-rotate-keys") kind=Kind::Quiet /> }
-        .into_any()
+    view! { <ButtonForm action=RotateSigningKeys::PATH label=t!("console-rotate-keys") kind=Kind::Quiet /> }.into_any()
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/rotate-keys", protocol = HtmlForm<Console>)]

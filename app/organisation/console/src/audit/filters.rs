@@ -151,8 +151,8 @@ pub fn filter_form(filters: &AuditFilters, choices: AuditChoices, total_people: 
     let lists = filter_lists(filters, choices, total_people).map(FilterList::view);
     let clear = (!filters.is_empty()).then(|| quiet_link(t!("console-audit-clear"), paths::AUDIT.to_string()));
 
-    let date = |name: &'static str, label: String, value: &str| {
-        view! { <TextField name label value kind="date" presence=Presence::Optional /> }.into_any()
+    let date = |field: &'static str, label: String, value: &str| {
+        view! { <TextField field label value kind="date" presence=Presence::Optional /> }.into_any()
     };
     let [since, until] = filters.dates();
     let dates = (date("since", t!("console-audit-since"), since), date("until", t!("console-audit-until"), until));

@@ -129,7 +129,7 @@ fn value(value: &AuditValue) -> AnyView {
 }
 
 /// Returns a value as it was recorded, except that times are in the portal's time zone.
-fn value_text(name: &str, text: &str) -> String {
+pub fn value_text(name: &str, text: &str) -> String {
     let time = match name {
         "ends_at" => last_moment(Some(text)),
         "expires_at" | "level_from" => text.parse().ok(),

@@ -16,9 +16,10 @@ use postern_core::engine::Paged;
 use postern_core::model::Permission;
 
 pub use category::Category;
-pub use list::event_list;
+pub use list::{event_list, value_text};
 #[cfg(debug_assertions)]
 pub use samples::{sample_entries, samples};
+pub use sentence::plain_sentence;
 
 use self::filters::{AuditFilters, FORM_ID, filter_form};
 use super::download::download;
@@ -120,7 +121,7 @@ fn actions() -> AnyView {
     };
     view! {
         {default_button}
-        <ButtonForm action=Verify::PATH label=t!("console-audit-verify") kind=Kind::Outlined />
+        <ButtonForm repeatable=true action=Verify::PATH label=t!("console-audit-verify") kind=Kind::Outlined />
         <Menu id="export" label=t!("console-export") icon=IconName::Download>
             <p>{t!("console-audit-export-hint")}</p>
             {formats}

@@ -177,30 +177,53 @@ fn template(event: &AuditEvent) -> String {
     }
 }
 
+/// Returns the sentence of an event as plain text. `subject` names its account, unless that is still to be created.
+pub fn plain_sentence(event: &AuditEvent, subject: Option<&str>, application: &str) -> String {
+    let fill = |slot: &str| match (slot, subject) {
+        ("subject", Some(subject)) => subject.to_owned(),
+        ("application", _) => application.to_owned(),
+        _ => recorded(slot, event).unwrap_or_else(|| t!("console-event-unknown")),
+    };
+    let template = template(event);
+    template
+        .split(SLOT)
+        .enumerate()
+        .map(|(index, part)| if index % 2 == 0 { part.to_owned() } else { fill(part) })
+        .collect()
+}
+
 fn fill(slot: &str, entry: &AuditEntry) -> AnyView {
     let event = &entry.event;
+    let current = match slot {
+        "actor" => Some(actor(entry)),
+        "subject" => entry.subject.as_ref().map(person_mention),
+        "application" => {
+            entry.application.as_ref().map(|it| linked(Some(application_url(&it.id)), isolated(it.name.clone())))
+        }
+        "quorum" => quorum::name(event),
+        "method" => Some(method(event.factor.as_ref()).into_any()),
+        _ => None,
+    };
+    current.unwrap_or_else(|| bold(recorded(slot, event)))
+}
+
+/// Returns the text that the event itself has for a slot.
+fn recorded(slot: &str, event: &AuditEvent) -> Option<String> {
     let address = event.address.as_ref().map(EmailAddress::to_punycode);
 
     match slot {
-        "actor" => actor(entry),
-        "subject" => {
-            let recorded = event.subject.as_ref().map(|subject| subject.user_name.clone());
-            entry.subject.as_ref().map_or_else(|| bold(recorded.or(address)), person_mention)
-        }
-        "application" => match &entry.application {
-            Some(application) => linked(Some(application_url(&application.id)), isolated(application.name.clone())),
-            None => bold(event.application.clone()),
-        },
+        "actor" => event.actor.name.clone(),
+        "subject" => event.subject.as_ref().map(|subject| subject.user_name.clone()).or(address),
+        "application" => event.application.clone(),
         // When owners release an address themselves, only a masked form of it is recorded, in `detail`.
-        "address" => bold(address.or_else(|| event.detail.clone())),
-        "name" => bold(event.detail.clone().or_else(|| event.factor.as_ref().map(ToString::to_string))),
-        "quorum" => quorum::name(event).unwrap_or_else(|| bold(event.detail.clone())),
-        "method" => method(event.factor.as_ref()).into_any(),
-        "level" => bold(parse_new_level(detail(event)).map(level_name)),
-        "role" => bold(detail(event).parse().ok().map(i18n::role)),
-        "old" => bold(parse_renaming(detail(event)).map(|(old, _)| old.to_owned())),
-        "new" => bold(parse_renaming(detail(event)).map(|(_, new)| new.to_owned())),
-        _ => bold(None),
+        "address" => address.or_else(|| event.detail.clone()),
+        "name" => event.detail.clone().or_else(|| event.factor.as_ref().map(ToString::to_string)),
+        "quorum" => event.detail.clone(),
+        "level" => parse_new_level(detail(event)).map(level_name),
+        "role" => detail(event).parse().ok().map(i18n::role),
+        "old" => parse_renaming(detail(event)).map(|(old, _)| old.to_owned()),
+        "new" => parse_renaming(detail(event)).map(|(_, new)| new.to_owned()),
+        _ => None,
     }
 }
 

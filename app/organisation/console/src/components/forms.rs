@@ -13,7 +13,7 @@ use super::text::{hint_line, hint_suffix};
 #[component]
 pub fn Form(
     #[prop(into)] action: String,
-    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+    #[prop(optional)] hidden: Vec<(FormField, String)>,
     /// The label of its button.
     #[prop(into)]
     label: String,
@@ -31,7 +31,7 @@ pub fn Form(
     children: Children,
 ) -> impl IntoView {
     let form = view! {
-        <PostForm once=true action multipart validated_by class="form">
+        <PostForm action multipart validated_by class="form">
             <Hidden fields=hidden />
             {children()}
             <div class="actions"><Submit label kind />{cancel.map(cancel_link)}</div>
@@ -45,20 +45,16 @@ pub fn cancel_link(href: String) -> AnyView {
     view! { <ButtonLink label=t!("console-cancel") href kind=Kind::Outlined /> }.into_any()
 }
 
-#[component]
-pub fn Hidden(fields: Vec<(&'static str, String)>) -> impl IntoView {
-    let field = |(name, value)| view! { <input type="hidden" name=name value=value /> };
-    fields.into_iter().map(field).collect_view().into_any()
-}
-
 /// A drop-down list of values and their labels.
 #[component]
 pub fn Select(
-    name: &'static str,
+    #[prop(into)] field: FormField,
     #[prop(into)] label: String,
     options: Vec<(String, String)>,
     #[prop(optional, into)] chosen: String,
 ) -> impl IntoView {
+    let chosen = field.value_or(chosen);
+    let name = field.name;
     let options = options.into_iter().map(|(value, label)| {
         let selected = value == chosen;
         view! { <option value=value selected=selected>{label}</option> }
@@ -74,13 +70,14 @@ pub fn Select(
 
 #[component]
 pub fn FileField(
-    name: &'static str,
+    #[prop(into)] field: FormField,
     #[prop(into)] label: String,
     #[prop(into)] hint: String,
     /// The media types that the file picker offers.
     #[prop(optional)]
     accept: Option<&'static str>,
 ) -> impl IntoView {
+    let name = field.name;
     view! {
         <div class="field">
             <label for=name>{label}</label>
@@ -111,44 +108,32 @@ pub fn Fieldset(
 /// A checkbox with its label, and an optional second line.
 #[component]
 pub fn Checkbox(
-    name: &'static str,
+    #[prop(into)] field: FormField,
     #[prop(default = "yes".to_owned(), into)] value: String,
     #[prop(into)] label: String,
     #[prop(optional, into)] hint: Option<String>,
     #[prop(optional)] checked: bool,
 ) -> impl IntoView {
-    view! {
-        <label class="checkbox">
-            <input type="checkbox" name=name value=value checked=checked />
-            <span>{label}{hint.map(hint_suffix)}</span>
-        </label>
-    }
-    .into_any()
+    view! { <Tick field value checked class="checkbox"><span>{label}{hint.map(hint_suffix)}</span></Tick> }.into_any()
 }
 
 /// A checkbox that is styled as a chip with a border. Use it inside a [`Fieldset`].
 #[component]
 pub fn CheckboxChip(
-    name: &'static str,
+    #[prop(into)] field: FormField,
     #[prop(into)] value: String,
     #[prop(into)] label: String,
     #[prop(optional)] count: Option<usize>,
     #[prop(optional)] checked: bool,
 ) -> impl IntoView {
-    view! {
-        <label class="checkbox-chip">
-            <input type="checkbox" name=name value=value checked=checked />
-            {label}
-            {count.map(|count| (" ", count_mark(count)))}
-        </label>
-    }
-    .into_any()
+    let count = count.map(|count| (" ", count_mark(count)));
+    view! { <Tick field value checked class="checkbox-chip">{label}{count}</Tick> }.into_any()
 }
 
 /// A radio button with an explanation, in a [`Fieldset`]. `children` are fields that belong to this option.
 #[component]
 pub fn RadioCard(
-    name: &'static str,
+    #[prop(into)] field: FormField,
     #[prop(into)] value: String,
     #[prop(into)] label: String,
     /// The lines below the label.
@@ -161,10 +146,11 @@ pub fn RadioCard(
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let hints = hints.into_iter().map(hint_suffix);
+    let checked = field.is_checked(&value, checked);
     view! {
         <div class="radio-card">
             <label>
-                <input type="radio" name=name value=value checked=checked />
+                <input type="radio" name=field value=value checked=checked />
                 <span><strong>{label}</strong>{hints.collect_view()}</span>
                 {mark}
             </label>

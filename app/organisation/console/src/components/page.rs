@@ -96,7 +96,7 @@ pub fn ConsolePage(
     let tabs: Vec<_> = tabs.into_iter().map(|tab| view! { <li>{tab.link(None)}</li> }).collect();
     let tabs =
         (!tabs.is_empty()).then(|| view! { <nav class="tabs" aria-label=t!("console-tabs")><ul>{tabs}</ul></nav> });
-    let outcome = outcome(&frame.flash);
+    let outcome = outcome(&frame.flash, frame.now);
     let guide = guide_link(frame.page);
 
     view! {
@@ -165,13 +165,13 @@ fn guide_link(page: Page) -> Option<AnyView> {
     Some(view! { <p class="guide-link">{link}</p> }.into_any())
 }
 
-fn outcome(flash: &FlashMessage) -> Option<AnyView> {
+fn outcome(flash: &FlashMessage, now: Timestamp) -> Option<AnyView> {
     let (note, details) = if let Some(refusal) = flash.refusal_as::<AdminRefusal>() {
         (NoteView::refused(Message::new(t!("admin-refused"), explain(&refusal))), refusal.details())
     } else if flash.outcome() == Some(Outcome::SteppedUp) {
         (NoteView::done(message!("step-up-confirmed")), Vec::new())
-    } else if flash.outcome() == Some(Outcome::SubmitAgain) {
-        (NoteView::wait(message!("admin-submit-again")), Vec::new())
+    } else if let Some(note) = flash.note(now, &DefaultWording) {
+        (note, Vec::new())
     } else {
         let text: String = flash.get()?;
         let mut lines = text.lines().map(str::to_owned);

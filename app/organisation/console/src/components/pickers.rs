@@ -16,7 +16,7 @@ const MAX_VISIBLE_GROUPS: usize = 12;
 /// Checkboxes whose values are the names of groups. `children` follow them in the same row.
 #[component]
 pub fn GroupPicker(
-    name: &'static str,
+    #[prop(into)] field: FormField,
     #[prop(into)] legend: String,
     #[prop(optional, into)] hint: Option<String>,
     groups: Vec<GroupView>,
@@ -28,6 +28,7 @@ pub fn GroupPicker(
     fixed: Vec<String>,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
+    let chosen = field.submitted().unwrap_or(chosen);
     let is_chosen = |group: &GroupView| chosen.iter().chain(&fixed).any(|name| name.eq_ignore_ascii_case(&group.name));
 
     let chip = |group: GroupView| {
@@ -35,7 +36,8 @@ pub fn GroupPicker(
             return fixed_chip(group.name);
         }
         let checked = is_chosen(&group);
-        view! { <CheckboxChip name value=group.name.clone() label=group.name count=group.members checked /> }.into_any()
+        view! { <CheckboxChip field value=group.name.clone() label=group.name count=group.members checked /> }
+            .into_any()
     };
 
     let none = (groups.is_empty() && children.is_none()).then(|| t!("console-no-groups"));
@@ -98,7 +100,7 @@ pub async fn find_people(admin: &Management, search: &str) -> Result<AccountPage
 /// It lists the result of [`find_people`]. A [`PeopleSearch`](super::PeopleSearch) goes before it.
 #[component]
 pub fn PersonPicker(
-    name: &'static str,
+    #[prop(into)] field: FormField,
     #[prop(into)] legend: String,
     people: AccountPage,
     #[prop(optional)] is_multiple: bool,
@@ -113,6 +115,7 @@ pub fn PersonPicker(
     unavailable: Vec<(String, String)>,
 ) -> impl IntoView {
     let AccountPage { items, total, .. } = people;
+    let chosen = field.submitted().unwrap_or(chosen);
     let hint = if items.is_empty() {
         Some(t!("console-picker-nobody"))
     } else {
@@ -125,7 +128,7 @@ pub fn PersonPicker(
         let checked = chosen.contains(&person.id) && reason.is_none();
         let disabled = reason.is_some() || (is_full && !checked);
         let input = view! {
-            <input type=kind name=name value=person.id.clone() checked=checked disabled=disabled />
+            <input type=kind name=field value=person.id.clone() checked=checked disabled=disabled />
         };
         person_option(input.into_any(), person, reason)
     };

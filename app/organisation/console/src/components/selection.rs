@@ -68,7 +68,7 @@ impl TickedPeople {
         let chip = |person: &AccountSummary| {
             let value = person.id.clone();
             let label = person.name().to_owned();
-            view! { <CheckboxChip name=PERSON_FIELD value label checked=true /> }.into_any()
+            view! { <CheckboxChip field=PERSON_FIELD value label checked=true /> }.into_any()
         };
         let chips: Vec<_> = self.0.iter().filter(|person| !is_listed(&person.id)).map(chip).collect();
         if chips.is_empty() {

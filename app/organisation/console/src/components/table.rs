@@ -4,7 +4,6 @@ use postern_admin::PAGE_SIZE;
 use postern_web::ui::prelude::*;
 use strum::IntoStaticStr;
 
-use super::forms::Hidden;
 use super::page::NavLink;
 use super::selection::view_button;
 
@@ -202,10 +201,10 @@ pub fn PeopleSearch(
     #[prop(into)] value: String,
     /// The name under which the search button is submitted, so that the handler can tell that it was pressed.
     #[prop(optional)]
-    button: Option<&'static str>,
+    button: Option<FormField>,
 ) -> impl IntoView {
     let label = t!("console-search-people");
-    let controls = search_controls(label.clone(), value, button);
+    let controls = search_controls(label.clone(), value, button.map(|field| field.name));
     view! { <div class="search" role="search" aria-label=label>{controls}</div> }.into_any()
 }
 

@@ -118,7 +118,7 @@ pub fn buttons(frame: &Frame, directory: &Directory) -> Option<AnyView> {
     let button = |action: Action| {
         let kind = if primary == Some(action) { Kind::Filled } else { Kind::Outlined };
         let hidden = vec![(field!(StartRun.action), action.name().to_owned())];
-        view! { <ButtonForm once=true action=StartRun::PATH label=action.label() kind hidden /> }
+        view! { <ButtonForm action=StartRun::PATH label=action.label() kind hidden /> }
     };
     frame.has(ManageAccounts).then(|| Action::iter().map(button).collect_view().into_any())
 }
@@ -129,7 +129,7 @@ pub fn confirmation_button(report: &Report, digest: &str) -> AnyView {
     let label = confirmation_label(report);
     let kind = if takes_access_away(report) { Kind::Danger } else { Kind::Filled };
     let hidden = vec![(field!(ConfirmChanges.digest), digest.to_owned())];
-    view! { <ButtonForm once=true action=ConfirmChanges::PATH label kind hidden /> }.into_any()
+    view! { <ButtonForm action=ConfirmChanges::PATH label kind hidden /> }.into_any()
 }
 
 const fn takes_access_away(report: &Report) -> bool {

@@ -9,7 +9,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::DELETE_GROUP;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<DeleteGroup>(paths::GROUPS).summary(summarize))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<DeleteGroup>(paths::GROUPS))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -26,14 +26,6 @@ async fn delete_group(group: Text) -> UiResult {
     let name = admin.groups().get(group.text()).await?.name;
     let deleted = admin.groups().delete(&name).await?;
     Ok(done(paths::GROUPS, t!("console-group-deleted", name = deleted.name)))
-}
-
-async fn summarize(admin: Management, form: DeleteGroup) -> UiResult<ActionSummary> {
-    let group = admin.groups().get(form.group.text()).await?.group;
-    Ok(ActionSummary::new(t!("console-delete-group"))
-        .detail(t!("console-group"), group.name)
-        .detail(t!("console-group-members"), group.members)
-        .destructive())
 }
 
 /// Renders the page that asks whether to delete a group, or explains why the group cannot be deleted. `members` is the

@@ -12,8 +12,8 @@ pub fn routes() -> Router<Console> {
     Router::new()
         .route(NEW.path(), get(load_new))
         .route(EDIT.path(), get(load_edit_page))
-        .merge(form::<CreateGroup>(NEW).summary(summarize_create))
-        .merge(form::<ChangeGroup>(EDIT).summary(summarize_change))
+        .merge(tried_form::<CreateGroup>(NEW))
+        .merge(tried_form::<ChangeGroup>(EDIT))
 }
 
 async fn load_new(admin: Management, frame: Frame) -> UiResult {
@@ -33,12 +33,6 @@ async fn create_group(name: Text, description: Text) -> UiResult {
     Ok(done(paths::GROUP, t!("console-group-created", name = group.name)).for_id(&group.id))
 }
 
-async fn summarize_create(_: SignedIn, form: CreateGroup) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("console-create-group"))
-        .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-description"), form.description.text()))
-}
-
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm<Console>)]
 async fn change_group(id: Text, name: Text, description: Text) -> UiResult {
     let admin: Management = extract_with_state(&ChangeGroup::state()).await?;
@@ -53,20 +47,12 @@ async fn change_group(id: Text, name: Text, description: Text) -> UiResult {
     Ok(done(paths::GROUP, outcome).for_id(&group.id))
 }
 
-async fn summarize_change(admin: Management, form: ChangeGroup) -> UiResult<ActionSummary> {
-    let current = admin.groups().get(form.id.text()).await?;
-    Ok(ActionSummary::new(t!("console-edit-group"))
-        .detail(t!("console-group"), current.name)
-        .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-description"), form.description.text()))
-}
-
 fn fields(name: &Text, description: &Text) -> GroupFields {
     GroupFields { name: Some(name.text().to_owned()), description: Some(description.text().to_owned()) }
 }
 
 pub fn new_view(frame: Frame) -> AnyView {
-    let fields = (name_field(&frame, CreateGroup::PATH, ""), description_field(&frame, CreateGroup::PATH, ""));
+    let fields = (name_field(field!(CreateGroup.name), ""), description_field(field!(CreateGroup.description), ""));
     view! {
         <ConsolePage frame title=t!("console-create-group")>
             <Form action=CreateGroup::PATH label=t!("console-create-group") cancel=paths::GROUPS.path()>
@@ -85,10 +71,11 @@ pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDeta
         text_banner(Tone::Neutral, reason)
     } else {
         let warning = warning_banner(t!("console-group-rename-warning"));
-        (name_field(&frame, ChangeGroup::PATH, &group.name), warning).into_any()
+        (name_field(field!(ChangeGroup.name), &group.name), warning).into_any()
     };
 
-    let description = description_field(&frame, ChangeGroup::PATH, group.description.as_deref().unwrap_or_default());
+    let description =
+        description_field(field!(ChangeGroup.description), group.description.as_deref().unwrap_or_default());
     let cancel = group_url(&group.id);
     let parents = parents(&group);
 
@@ -100,22 +87,12 @@ pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDeta
     .into_any()
 }
 
-fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
-    let name = field!(ChangeGroup.name);
-    let value = frame.entered(form, name, current);
-    let refused = matches!(
-        frame.flash.refusal_as::<AdminRefusal>(),
-        Some(AdminRefusal::InvalidGroup(_) | AdminRefusal::GroupNameTaken(_) | AdminRefusal::GroupInFile(_))
-    );
+fn name_field(field: FormField, value: &str) -> AnyView {
     let hint = t!("console-group-name-hint");
-    view! { <TextField label=t!("console-name") name value hint refused autocomplete="off" /> }.into_any()
+    view! { <TextField field label=t!("console-name") value hint autocomplete="off" /> }.into_any()
 }
 
-fn description_field(frame: &Frame, form: &str, current: &str) -> AnyView {
-    let name = field!(ChangeGroup.description);
-    let value = frame.entered(form, name, current);
-    let refused = frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::Invalid(Field::Description));
+fn description_field(field: FormField, value: &str) -> AnyView {
     let label = t!("console-group-description", "optional");
-    view! { <TextField label name value refused maxlength=200 autocomplete="off" presence=Presence::Optional /> }
-        .into_any()
+    view! { <TextField field label value maxlength=200 autocomplete="off" presence=Presence::Optional /> }.into_any()
 }

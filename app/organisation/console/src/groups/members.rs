@@ -55,7 +55,7 @@ pub fn view(
         <form method="get" action=PAGE.path() class="form" novalidate=true>
             <Hidden fields />
             <Filters><PeopleSearch value=search /></Filters>
-            <PersonPicker name=PERSON_FIELD legend=t!("console-people") people chosen unavailable is_full is_multiple=true />
+            <PersonPicker field=PERSON_FIELD legend=t!("console-people") people chosen unavailable is_full is_multiple=true />
             {unlisted}
             <div class="actions">
                 <button type="submit" class=Kind::Filled.class() formaction=paths::BULK_ACTION.path()>

@@ -44,7 +44,7 @@ pub fn samples(samples: &mut Samples) {
     pages.add("group-picker-many", paths::INVITE, &|frame| {
         let groups = (1..=13).map(team).collect();
         let chosen = vec![team(7).name];
-        let picker = view! { <GroupPicker name="group" legend=t!("console-groups") groups chosen /> };
+        let picker = view! { <GroupPicker field="group" legend=t!("console-groups") groups chosen /> };
         view! { <ConsolePage frame title=t!("console-groups")>{picker}</ConsolePage> }.into_any()
     });
 }

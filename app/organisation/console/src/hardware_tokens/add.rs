@@ -16,7 +16,7 @@ pub fn routes() -> Router<Console> {
         .route(IMPORT.path(), get(load_import))
         .route(NEW.path(), get(load_new))
         .merge(form::<Import>(IMPORT).upload(FileKind::Text).summary(summarize_import))
-        .merge(form::<Add>(NEW).summary(summarize_add))
+        .merge(tried_form::<Add>(NEW))
 }
 
 async fn load_import(admin: Management, frame: Frame) -> UiResult {
@@ -30,7 +30,7 @@ async fn load_new(admin: Management, frame: Frame) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm<Console>)]
-pub(crate) async fn import(file: SecretText, password: SecretText) -> UiResult {
+async fn import(file: SecretText, password: SecretText) -> UiResult {
     let admin: Management = extract_with_state(&Import::state()).await?;
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
@@ -83,16 +83,12 @@ async fn add(serial: Text, seed: SecretText, encoding: Text, kind: Text, algorit
     Ok(done(LIST, outcome))
 }
 
-async fn summarize_add(_: SignedIn, form: Add) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("console-add-token")).detail(t!("console-token-serial"), form.serial.text()))
-}
-
 pub fn import_view(frame: Frame) -> AnyView {
     let fields = view! {
-        <FileField name=field!(Import.file) label=t!("console-key-file") hint=t!("console-key-file", "hint") />
+        <FileField field=field!(Import.file) label=t!("console-key-file") hint=t!("console-key-file", "hint") />
         <TextField
             label=t!("console-key-file-password")
-            name=field!(Import.password)
+            field=field!(Import.password)
             kind="password"
             autocomplete="off"
             hint=t!("console-key-file-password", "hint")
@@ -111,9 +107,9 @@ pub fn import_view(frame: Frame) -> AnyView {
 }
 
 pub fn new_view(frame: Frame) -> AnyView {
-    let select = |name: &'static str, label: String, options: Vec<(&str, String)>| {
+    let select = |field: FormField, label: String, options: Vec<(&str, String)>| {
         let options = options.into_iter().map(|(value, label)| (value.to_owned(), label)).collect();
-        view! { <Select name label options chosen=frame.entered(Add::PATH, name, "") /> }.into_any()
+        view! { <Select field label options /> }.into_any()
     };
     let plain = |values: &[&'static str]| values.iter().map(|value| (*value, (*value).to_owned())).collect();
     let time_based = |seconds: u8| t!("console-token-totp", seconds = seconds);
@@ -126,12 +122,11 @@ pub fn new_view(frame: Frame) -> AnyView {
         select(field!(Add.digits), t!("console-token-digits"), plain(&["6", "8"])),
     ];
 
-    let serial = frame.entered(Add::PATH, field!(Add.serial), "");
     let fields = view! {
-        <TextField label=t!("console-token-serial") name=field!(Add.serial) value=serial autocomplete="off" />
+        <TextField label=t!("console-token-serial") field=field!(Add.serial) autocomplete="off" />
         <TextField
             label=t!("console-token-seed")
-            name=field!(Add.seed)
+            field=field!(Add.seed)
             autocomplete="off"
             mono=true
         />

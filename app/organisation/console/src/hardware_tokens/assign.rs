@@ -4,7 +4,6 @@ use postern_admin::AccountPage;
 use postern_core::engine::Paged;
 use postern_management::{InventoryToken, TokenFilter};
 
-use crate::describe_chosen_account;
 use crate::prelude::*;
 
 const PAGE: Page = paths::ASSIGN_TOKEN;
@@ -20,12 +19,12 @@ pub struct Choices {
 }
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Assign>(PAGE).summary(summarize))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Assign>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.require(SupportAccounts)?;
-    let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
+    let given = |field: FormField, parameter| field.value_or(query(parameter).unwrap_or_default());
     let serial = given(field!(Assign.serial), "id");
     let person = given(field!(Assign.account), "person");
     let search = query("search");
@@ -54,13 +53,6 @@ async fn assign(serial: Text, account: Text, search: Text, find: Text) -> UiResu
     Ok(done(paths::HARDWARE_TOKENS, t!("console-assign-token", "done", serial = serial, name = name)))
 }
 
-async fn summarize(admin: Management, form: Assign) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&admin, &form.account).await?;
-    Ok(ActionSummary::new(t!("console-assign-token"))
-        .detail(t!("console-token-serial"), form.serial.text())
-        .detail(t!("console-person"), account))
-}
-
 pub fn view(frame: Frame, choices: Choices) -> AnyView {
     let has_tokens = !choices.tokens.items.is_empty() || choices.tokens.next.is_some();
     let content = if has_tokens { assign_form(&frame, choices) } else { no_tokens(&frame) };
@@ -87,7 +79,7 @@ fn assign_form(frame: &Frame, Choices { tokens, serial, search, people }: Choice
 
     let fields = view! {
         <Filters><PeopleSearch value=search button=field!(Assign.find) /></Filters>
-        <PersonPicker name=field!(Assign.account) legend=t!("console-person") people chosen unavailable />
+        <PersonPicker field=field!(Assign.account) legend=t!("console-person") people chosen unavailable />
         {token_field(tokens, serial)}
         <p class="quiet">{t!("console-assign-token", "text")}</p>
     }
@@ -100,12 +92,12 @@ fn assign_form(frame: &Frame, Choices { tokens, serial, search, people }: Choice
 /// Returns a drop-down list of the unassigned tokens. If they do not fit on one page, returns a text field for the
 /// serial number instead.
 fn token_field(tokens: Paged<InventoryToken>, serial: String) -> AnyView {
-    let name = field!(Assign.serial);
+    let field = field!(Assign.serial);
     let label = t!("console-token-serial");
     if tokens.next.is_some() {
-        return view! { <TextField name label value=serial autocomplete="off" /> }.into_any();
+        return view! { <TextField field label value=serial autocomplete="off" /> }.into_any();
     }
     let serials = tokens.items.into_iter().map(|token| (token.serial.clone(), token.serial));
     let options = std::iter::once((String::new(), t!("console-choose-token"))).chain(serials).collect();
-    view! { <Select name label options chosen=serial /> }.into_any()
+    view! { <Select field label options chosen=serial /> }.into_any()
 }

@@ -3,7 +3,7 @@
 use postern_management::TokenAssignee;
 
 use crate::prelude::*;
-use crate::{describe_chosen_account, require_to_change};
+use crate::require_to_change;
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;
@@ -13,8 +13,8 @@ pub fn routes() -> Router<Console> {
     Router::new()
         .route(TAKE_BACK.path(), get(load_take_back))
         .route(DELETE.path(), get(load_delete))
-        .merge(form::<TakeBack>(LIST).summary(summarize_take_back))
-        .merge(form::<DeleteToken>(LIST).summary(summarize_delete))
+        .merge(tried_form::<TakeBack>(LIST))
+        .merge(tried_form::<DeleteToken>(LIST))
 }
 
 async fn load_take_back(admin: Management, frame: Frame) -> UiResult {
@@ -51,25 +51,11 @@ async fn take_back(serial: Text, account: Text) -> UiResult {
     Ok(done(LIST, t!("console-take-back-token", "done", serial = serial.text(), name = name)))
 }
 
-async fn summarize_take_back(admin: Management, form: TakeBack) -> UiResult<ActionSummary> {
-    let account = describe_chosen_account(&admin, &form.account).await?;
-    Ok(ActionSummary::new(t!("console-take-back-token", "submit"))
-        .detail(t!("console-token-serial"), form.serial.text())
-        .detail(t!("console-person"), account)
-        .destructive())
-}
-
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm<Console>)]
 async fn delete_token(serial: Text) -> UiResult {
     let admin: Management = extract_with_state(&DeleteToken::state()).await?;
     admin.hardware_tokens().delete(serial.text()).await?;
     Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
-}
-
-async fn summarize_delete(_: SignedIn, form: DeleteToken) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("console-delete-token"))
-        .detail(t!("console-token-serial"), form.serial.text())
-        .destructive())
 }
 
 pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> AnyView {

@@ -68,7 +68,7 @@ pub fn view(frame: &Frame, report: &Report) -> Option<AnyView> {
             <div class="section-header">
                 <h2>{t!("console-finish-setting-up")}</h2>
                 <span class="quiet">{progress}</span>
-                <PostForm action=HideChecklist::PATH class="actions">
+                <PostForm repeatable=true action=HideChecklist::PATH class="actions">
                     <button type="submit" class="icon-button" aria-label=t!("console-hide-checklist")>
                         <Icon name=IconName::Close />
                     </button>

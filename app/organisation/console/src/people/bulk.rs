@@ -22,7 +22,8 @@ const PAGE: Page = paths::BULK_ACTION;
 const MAX_SUMMARIZED: usize = 50;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<ChangePeople>(PAGE).summary(summarize))
+    let change = form::<ChangePeople>(PAGE).query(|form| page_query(&form.page, &form.people)).summary(summarize);
+    Router::new().route(PAGE.path(), get(load_page)).merge(change)
 }
 
 /// An action that waits for confirmation.
@@ -87,16 +88,13 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, A
 #[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm<Console>)]
 async fn change_people(action: Text, to: Text, people: Text, page: Text, next: Text) -> UiResult {
     let admin: Management = extract_with_state(&ChangePeople::state()).await?;
-    let ticked = if parameter(page.text(), "all").is_some() { "" } else { people.text() };
-    let query = with_people(page.text(), ticked);
+    let report = Box::pin(apply(&admin, action.text(), to.text(), people.text())).await?;
+    Ok(bulk_result::redirect(&report, &ListQuery::parse(&page_query(&page, &people)), next.text()))
+}
 
-    match Box::pin(apply(&admin, action.text(), to.text(), people.text())).await {
-        Ok(report) => Ok(bulk_result::redirect(&report, &ListQuery::parse(&query), next.text())),
-        Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => {
-            Ok(Reply::flash(refusal, PAGE).with_query(&query))
-        }
-        Err(error) => Err(error.into()),
-    }
+/// Returns the whole query string of the confirmation page.
+fn page_query(page: &Text, people: &Text) -> String {
+    with_people(page.text(), if parameter(page.text(), "all").is_some() { "" } else { people.text() })
 }
 
 async fn summarize(admin: Management, form: ChangePeople) -> UiResult<ActionSummary> {
@@ -204,7 +202,7 @@ fn group_field(action: AccountAction, groups: Vec<GroupView>, list_query: &ListQ
     let mut options = vec![(String::new(), t!("console-bulk-choose-group"))];
     options.extend(groups.into_iter().map(|group| (group.name.clone(), group.name)));
     let chosen = if action == AccountAction::RemoveGroup { list_query.group.clone() } else { String::new() };
-    view! { <Select name=field!(ChangePeople.to) label=t!("console-group") options chosen /> }.into_any()
+    view! { <Select field=field!(ChangePeople.to) label=t!("console-group") options chosen /> }.into_any()
 }
 
 /// Lists people. A long list scrolls, so that the buttons below it stay in sight.

@@ -32,7 +32,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm<Console>)]
-pub(crate) async fn preview(file: SecretText, #[server(default)] groups: Vec<String>) -> UiResult {
+async fn preview(file: SecretText, #[server(default)] groups: Vec<String>) -> UiResult {
     let console = Preview::state();
     let admin: Management = extract_with_state(&console).await?;
     let groups = parse_groups(&groups.join(","), &[])?;
@@ -40,7 +40,7 @@ pub(crate) async fn preview(file: SecretText, #[server(default)] groups: Vec<Str
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm<Console>)]
-pub(crate) async fn import(file: SecretText, digest: Text, #[server(default)] groups: Vec<String>) -> UiResult {
+async fn import(file: SecretText, digest: Text, #[server(default)] groups: Vec<String>) -> UiResult {
     let console = Import::state();
     let admin: Management = extract_with_state(&console).await?;
 
@@ -87,22 +87,23 @@ async fn show_preview(
 }
 
 pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
-    let name = field!(Preview.groups);
-    let chosen: Vec<String> = frame.flash.echoed_values(name).map(str::to_owned).collect();
+    let field = field!(Preview.groups);
+    // The form on the preview page returns here too.
+    let chosen = field!(Import.groups).submitted().unwrap_or_default();
     let picker = (frame.has(ManageAccounts) && !groups.is_empty())
-        .then(|| view! { <GroupPicker name legend=t!("console-import-groups") groups chosen /> });
+        .then(|| view! { <GroupPicker field legend=t!("console-import-groups") groups chosen /> });
     let side = format_help(frame.has(ManageAccounts));
 
     let hint = t!("console-import-file", "hint", count = i18n::number(postern_identity::import::MAX_ROWS));
     let file = view! {
-        <FileField name=field!(Preview.file) label=t!("console-import-file") hint />
+        <FileField field=field!(Preview.file) label=t!("console-import-file") hint />
     };
     let actions = view! {
         <Submit label=t!("console-import", "preview") />
         {cancel_link(paths::PEOPLE.to_string())}
     };
     let form = view! {
-        <PostForm action=Preview::PATH multipart=true class="form">
+        <PostForm repeatable=true action=Preview::PATH multipart=true class="form">
             {file}{picker}<div class="actions">{actions}</div>
         </PostForm>
     }
@@ -141,7 +142,7 @@ fn preview_title(preview: &ImportPreview) -> String {
 }
 
 /// Renders the preview. `hidden` has the hidden fields that the import form submits, including the file itself.
-pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static str, String)>) -> AnyView {
+pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(FormField, String)>) -> AnyView {
     let title = preview_title(&preview);
     let ImportPreview { people, report, .. } = preview;
     let lede = t!("console-import", "lede").into_any();
@@ -157,7 +158,7 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static 
     let label = t_count!("console-import", "send", count = people.len());
     let actions = view! {
         {cancel_link(PAGE.to_string())}
-        <ButtonForm once=true multipart=true action=Import::PATH hidden label />
+        <ButtonForm multipart=true action=Import::PATH hidden label />
     }
     .into_any();
 

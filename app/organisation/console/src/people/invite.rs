@@ -26,17 +26,15 @@ pub fn routes() -> Router<Console> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<Invite>(PAGE).summary(summarize))
 }
 
-async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.require(SupportAccounts)?;
-    if let Some(id) = query("id") {
-        let account = admin.inspection().account(&id).await?;
-        frame.flash = FlashMessage::default()
-            .with(field!(Invite.address), account.address.address)
-            .with(field!(Invite.language), "");
-    }
+    let invited = match query("id") {
+        Some(id) => Some(admin.inspection().account(&id).await?.address.address),
+        None => None,
+    };
 
     let groups = admin.groups().list().await?;
-    Ok(page_reply(t!("console-invite"), view(frame, groups)))
+    Ok(page_reply(t!("console-invite"), view(frame, groups, invited)))
 }
 
 /// Sends the invitations. `named_addresses` (separated by spaces) and `user_names` are the proposals that the admin has
@@ -66,15 +64,16 @@ async fn invite(
         note: Some(note.text().to_owned()),
     };
     let mut invitees = fields.parse_list(i18n::current(), admin.time_zone())?;
-    for (address, user_name) in confirmed_names(&named_addresses, &user_names) {
+    for (position, (address, user_name)) in confirmed_names(&named_addresses, &user_names).into_iter().enumerate() {
         if let Some(invitee) = invitees.iter_mut().find(|invitee| invitee.address.to_punycode() == address) {
-            invitee.user_name = Some(parse(user_name, Field::Username)?);
+            let invalid = |refusal| UiError::from(refusal).about(format!("user_names[{position}]"));
+            invitee.user_name = Some(parse(user_name, Field::Username).map_err(invalid)?);
         }
     }
 
     let proposals = admin.invitations().propose_user_names(&invitees).await?;
     if !proposals.is_empty() {
-        return Ok(ask_to_confirm(fields, groups, invitees, proposals));
+        return Ok(ask_to_confirm(invitees, proposals));
     }
 
     let message = match invitees.as_slice() {
@@ -92,26 +91,14 @@ fn confirmed_names<'a>(addresses: &'a Text, names: &'a [String]) -> Vec<(&'a str
 
 /// Shows the invitation form again, so that the admin can confirm the user names in `proposals`. User names that the
 /// admin confirmed earlier stay filled in.
-fn ask_to_confirm(
-    fields: InviteeFields,
-    groups: Vec<String>,
-    invitees: Vec<Invitee>,
-    proposals: Vec<(EmailAddress, UserName)>,
-) -> Reply {
+fn ask_to_confirm(invitees: Vec<Invitee>, proposals: Vec<(EmailAddress, UserName)>) -> Reply {
     let confirmed = invitees.into_iter().filter_map(|invitee| Some((invitee.address, invitee.user_name?)));
     let (addresses, names): (Vec<String>, Vec<UserName>) =
         confirmed.chain(proposals).map(|(address, name)| (address.to_punycode(), name)).unzip();
 
-    let flash = FlashMessage::default()
-        .with(field!(Invite.address), fields.address)
-        .with(field!(Invite.name), fields.name.unwrap_or_default())
-        .with(field!(Invite.language), fields.language.unwrap_or_default())
-        .with(field!(Invite.end_date), fields.end_date.unwrap_or_default())
-        .with(field!(Invite.note), fields.note.unwrap_or_default())
-        .with(field!(Invite.named_addresses), addresses.join(" "));
-    let flash = groups.into_iter().fold(flash, |flash, group| flash.with(field!(Invite.groups), group));
-    let flash = names.into_iter().fold(flash, |flash, name| flash.with(field!(Invite.user_names), name));
-    Reply::flash(flash, PAGE).with_query(&format!("{CONFIRM}=1"))
+    let reply = Reply::form_again(PAGE).with(field!(Invite.named_addresses).name, addresses.join(" "));
+    let reply = names.into_iter().fold(reply, |reply, name| reply.with(field!(Invite.user_names).name, name));
+    reply.with_query(&format!("{CONFIRM}=1"))
 }
 
 fn describe(invitation: Invitation) -> String {
@@ -147,17 +134,17 @@ async fn summarize(_: SignedIn, form: Invite) -> UiResult<ActionSummary> {
         .detail(t!("console-invite-note"), form.note.text()))
 }
 
-pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+/// Renders the form. `invited` is the address of somebody whose invitation is being changed.
+pub fn view(frame: Frame, groups: Vec<GroupView>, invited: Option<String>) -> AnyView {
     let expired = || query(CONFIRM).map(|_| warning_banner(t!("console-invite-user-name", "expired")));
-    let proposals = proposal_fields(&frame).or_else(expired);
-    let people = address_and_name_fields(&frame);
-    let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(&frame, groups));
+    let proposals = proposal_fields().or_else(expired);
+    let language = language_field(invited.is_some());
+    let people = address_and_name_fields(invited.unwrap_or_default());
+    let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(groups));
 
     let hint = t!("console-invite-note", "hint");
-    let note = optional_field(&frame, field!(Invite.note), t!("console-invite-note", "label"), Some(hint));
-    let language = language_field(&frame);
-    let last_day = entered(&frame, field!(Invite.end_date));
-    let end_date = end_date_field(&frame, field!(Invite.end_date), last_day, Presence::Optional);
+    let note = optional_field(field!(Invite.note), t!("console-invite-note", "label"), Some(hint));
+    let end_date = end_date_field(field!(Invite.end_date), String::new(), Presence::Optional);
     let label = t!("console-invite", "button");
     let side = alternatives(&frame);
 
@@ -173,90 +160,60 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     .into_any()
 }
 
-fn entered(frame: &Frame, field: &str) -> String {
-    frame.flash.echoed(field).unwrap_or_default().to_owned()
-}
-
 /// Returns a field for each user name that waits to be confirmed, if there are any.
-fn proposal_fields(frame: &Frame) -> Option<AnyView> {
-    let addresses = frame.flash.echoed(field!(Invite.named_addresses)).filter(|text| !text.is_empty())?;
-    let name = field!(Invite.user_names);
-    let mut values = frame.flash.echoed_values(name);
+fn proposal_fields() -> Option<AnyView> {
+    let addresses = Some(field!(Invite.named_addresses).value_or("")).filter(|text| !text.is_empty())?;
 
-    let field = |(index, address): (usize, &str)| {
+    let input = |(index, address): (usize, &str)| {
         let id = format!("user-name-{index}");
         let label = t!("console-invite-user-name", "of", address = address);
-        let value = values.next().unwrap_or_default().trim().to_owned();
-        let refused = match frame.flash.refusal_as() {
-            Some(AdminRefusal::UserNameTaken) => true,
-            Some(AdminRefusal::InvalidFile(problems)) => problems.lines().iter().any(|line| line.starts_with(address)),
-            _ => value.parse::<UserName>().is_err(),
-        };
-        view! { <TextField name id label value refused autocomplete="off" /> }.into_any()
+        view! { <TextField field=field!(Invite.user_names).at(index) id label autocomplete="off" /> }.into_any()
     };
-    let inputs: Vec<AnyView> = addresses.split_whitespace().enumerate().map(field).collect();
+    let inputs: Vec<AnyView> = addresses.split_whitespace().enumerate().map(input).collect();
 
-    let fields = vec![(field!(Invite.named_addresses), addresses.to_owned())];
+    let fields = vec![(field!(Invite.named_addresses), addresses)];
     let banner = warning_banner(t!("console-invite-user-name", "confirm"));
     Some(view! { <Hidden fields />{banner}{inputs} }.into_any())
 }
 
-/// Returns whether the form was refused because of the field `name`.
-fn is_refused(frame: &Frame, name: &str) -> bool {
-    match frame.flash.refusal_as() {
-        Some(AdminRefusal::Invalid(field)) => field.name() == name,
-        Some(AdminRefusal::UserNameTaken) => name == field!(Invite.username),
-        Some(
-            AdminRefusal::OutsideAddress
-            | AdminRefusal::InvalidFile(_)
-            | AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved),
-        ) => name == field!(Invite.address),
-        _ => false,
-    }
-}
-
-fn address_and_name_fields(frame: &Frame) -> AnyView {
+fn address_and_name_fields(value: String) -> AnyView {
     view! {
         <TextArea
-            name=field!(Invite.address)
+            field=field!(Invite.address)
             label=t!("console-invite-addresses")
             hint=t!("console-invite-addresses", "hint")
-            value=entered(frame, field!(Invite.address))
+            value
             maxlength=LIST_MAXLENGTH
-            refused=is_refused(frame, field!(Invite.address))
         />
-        {optional_field(frame, field!(Invite.name), t!("console-invite-name"), None)}
+        {optional_field(field!(Invite.name), t!("console-invite-name"), None)}
     }
     .into_any()
 }
 
 /// Renders the fields for groups and the user name. Applications trust these values, so only admins who manage accounts
 /// get the fields.
-fn group_and_user_name_fields(frame: &Frame, groups: Vec<GroupView>) -> AnyView {
-    let chosen: Vec<String> = frame.flash.echoed_values(field!(Invite.groups)).map(str::to_owned).collect();
-    let picker = view! { <GroupPicker name=field!(Invite.groups) legend=t!("console-groups") groups chosen /> };
+fn group_and_user_name_fields(groups: Vec<GroupView>) -> AnyView {
+    let picker = view! { <GroupPicker field=field!(Invite.groups) legend=t!("console-groups") groups /> };
     let hint = t!("console-invite-user-name", "hint");
-    let user_name = optional_field(frame, field!(Invite.username), t!("console-invite-user-name"), Some(hint));
-    let has_proposals = !entered(frame, field!(Invite.named_addresses)).is_empty();
+    let user_name = optional_field(field!(Invite.username), t!("console-invite-user-name"), Some(hint));
+    let has_proposals = !field!(Invite.named_addresses).value_or("").is_empty();
     (picker, (!has_proposals).then_some(user_name)).into_any()
 }
 
-fn optional_field(frame: &Frame, name: &'static str, label: String, hint: Option<String>) -> AnyView {
-    let value = entered(frame, name);
-    let refused = is_refused(frame, name);
-    view! { <TextField name label nostrip:hint=hint value presence=Presence::Optional refused autocomplete="off" /> }
-        .into_any()
+fn optional_field(field: FormField, label: String, hint: Option<String>) -> AnyView {
+    view! { <TextField field label nostrip:hint=hint presence=Presence::Optional autocomplete="off" /> }.into_any()
 }
 
-fn language_field(frame: &Frame) -> AnyView {
-    let name = field!(Invite.language);
+/// Renders the choice of language. Somebody who `is_invited` already keeps theirs by default.
+fn language_field(is_invited: bool) -> AnyView {
+    let field = field!(Invite.language);
     let mut options: Vec<_> =
         Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into();
-    let chosen = frame.flash.echoed(name).unwrap_or_else(|| i18n::current().tag()).to_owned();
-    if chosen.is_empty() {
+    let chosen = if is_invited { "" } else { i18n::current().tag() };
+    if field.value_or(chosen).is_empty() {
         options.insert(0, (String::new(), t!("console-invite-language", "unchanged")));
     }
-    view! { <Select name label=t!("console-invite-language") options chosen /> }.into_any()
+    view! { <Select field label=t!("console-invite-language") options chosen /> }.into_any()
 }
 
 fn alternatives(frame: &Frame) -> AnyView {

@@ -5,7 +5,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Release>(PAGE).summary(summarize))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Release>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -20,19 +20,15 @@ async fn release(address: Text) -> UiResult {
     Ok(done(paths::INVITE, t!("console-release", "done", address = address.text().trim())))
 }
 
-async fn summarize(_: SignedIn, form: Release) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("console-release")).detail(t!("console-email-address"), form.address.text()))
-}
-
 pub fn view(frame: Frame) -> AnyView {
-    let name = field!(Release.address);
-    let value = frame.entered(Release::PATH, name, &query("address").unwrap_or_default());
+    let field = field!(Release.address);
+    let value = query("address").unwrap_or_default();
     let cancel = paths::INVITE.path();
     view! {
         <ConsolePage frame title=t!("console-release")>
             <Form action=Release::PATH label=t!("recovery-release") kind=Kind::Danger cancel>
                 <p>{t!("console-release", "warning")}</p>
-                <TextField name label=t!("console-email-address") value autocomplete="off" />
+                <TextField field label=t!("console-email-address") value autocomplete="off" />
             </Form>
         </ConsolePage>
     }

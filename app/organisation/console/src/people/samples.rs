@@ -41,18 +41,14 @@ pub fn samples(samples: &mut Samples) {
         bulk_result::view(frame, AccountAction::AddGroup, "staff", entries(), links)
     });
 
-    pages.add("-invite", paths::INVITE, &|frame| invite::view(frame, groups()));
-    pages.add("-invite-user-names", paths::INVITE, &|frame| {
-        let flash = FlashMessage::default().with("named_addresses", "mia@example.net").with("user_names", "mia");
-        invite::view(Frame { flash, ..frame }, Vec::new())
-    });
+    pages.add("-invite", paths::INVITE, &|frame| invite::view(frame, groups(), None));
     pages.add("-release", paths::RELEASE_ADDRESS, &release::view);
     pages.add("-import-refused", paths::IMPORT, &|frame| {
         let flash = AdminRefusal::invalid_file(vec![FileProblem::new("7", invalid("address"))]).into();
         import::view(Frame { flash, ..frame }, groups())
     });
     pages.add("-import-preview", paths::IMPORT, &|frame| {
-        import::preview_view(frame, preview(), vec![("file", "bruno@example.org".to_owned())])
+        import::preview_view(frame, preview(), vec![("file".into(), "bruno@example.org".to_owned())])
     });
 }
 

@@ -241,7 +241,7 @@ pub fn report(action: AccountAction, account: &AccountView, item: &str) -> Strin
 }
 
 /// Names the factor or the device that has this id.
-pub fn describe_item(account: &AccountView, id: &str) -> Option<String> {
+fn describe_item(account: &AccountView, id: &str) -> Option<String> {
     let factor = account.factors.iter().find(|factor| factor.id == id);
     let device = account.devices.iter().find(|device| device.id == id);
     factor.map(factor_name).or_else(|| device.map(|device| format!("{}, {}", device.browser, device.network)))

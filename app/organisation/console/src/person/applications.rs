@@ -60,7 +60,7 @@ fn count(context: &PersonContext) -> AnyView {
 
 fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -> AnyView {
     let mut fields = context.id_field();
-    fields.push(("tab", "applications".to_owned()));
+    fields.push(("tab".into(), "applications".to_owned()));
 
     let result = verdict.map(|verdict| {
         let tone = if verdict.is_allowed() { Tone::Positive } else { Tone::Warning };
@@ -72,7 +72,7 @@ fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -
     view! {
         <form method="get" action=paths::PERSON.path() class="filters url-check" novalidate=true>
             <Hidden fields />
-            <TextField name="url" label value=url maxlength=2000 inputmode="url" autocomplete="off">
+            <TextField field="url" label value=url maxlength=2000 inputmode="url" autocomplete="off">
                 <Submit label=t!("console-check") kind=Kind::Outlined />
             </TextField>
         </form>

@@ -3,13 +3,13 @@
 
 use postern_admin::{AccountAction, AccountOperation};
 
-use super::actions::{button_kind, describe_item, is_offered, label, report};
-use super::context::{PersonContext, changed, summarize};
+use super::actions::{is_offered, label, report};
+use super::context::{PersonContext, changed};
 use crate::prelude::*;
 use crate::require_to_change;
 
 pub fn routes() -> Router<Console> {
-    Router::new().merge(form::<ChangePerson>(paths::PERSON).summary(summarize_change))
+    Router::new().merge(tried_form::<ChangePerson>(paths::PERSON))
 }
 
 /// Parses the name of an action that this shared form can perform.
@@ -24,7 +24,7 @@ pub fn parse_action(name: &str) -> Option<AccountAction> {
 
 /// Returns the hidden fields for an action. `item` is what the action applies to: the ID of a factor, the handle of a
 /// device, or the address that the directory proposes. It is empty for an action on the whole account.
-pub fn fields(action: AccountAction, context: &PersonContext, item: &str) -> Vec<(&'static str, String)> {
+pub fn fields(action: AccountAction, context: &PersonContext, item: &str) -> Vec<(FormField, String)> {
     let mut fields = context.id_field();
     fields.push((field!(ChangePerson.action), action.name().to_owned()));
     fields.extend((!item.is_empty()).then(|| (field!(ChangePerson.item), item.to_owned())));
@@ -55,7 +55,7 @@ pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Opt
     is_offered(action, context).then(|| {
         let hidden = fields(action, context, "");
         let label = label(action);
-        view! { <ButtonForm once=true action=ChangePerson::PATH label kind hidden /> }.into_any()
+        view! { <ButtonForm action=ChangePerson::PATH label kind hidden /> }.into_any()
     })
 }
 
@@ -70,23 +70,6 @@ pub(crate) async fn change_person(id: Text, action: Text, item: Text) -> UiResul
     admin.apply(&id.text(), &AccountOperation::new(action, item.text())).await?;
     let report = report(action, &account, item.text());
     Ok(if action == AccountAction::Delete { done(paths::PEOPLE, report) } else { changed(&account, report) })
-}
-
-async fn summarize_change(admin: Management, form: ChangePerson) -> UiResult<ActionSummary> {
-    let action = parse_action(form.action.text()).ok_or(UiError::BadRequest)?;
-    let (summary, account) = summarize(&admin, &form.id, label(action)).await?;
-    let item = || describe_item(&account, form.item.text()).ok_or(UiError::BadRequest);
-    let summary = match action {
-        AccountAction::RemoveFactor => summary.detail(t!("step-up-factor"), item()?),
-        AccountAction::SignOutDevice => summary.detail(t!("step-up-device"), item()?),
-        AccountAction::ConfirmAddress => summary.detail(t!("console-person-set-address", "label"), form.item.text()),
-        AccountAction::EndSessions => {
-            let tokens: Vec<_> = account.admin_tokens.iter().map(|token| token.name.as_str()).collect();
-            summary.detail(t!("console-person-end-sessions", "tokens"), tokens.join(", "))
-        }
-        _ => summary,
-    };
-    Ok(if button_kind(action) == Kind::Danger { summary.destructive() } else { summary })
 }
 
 #[cfg(test)]

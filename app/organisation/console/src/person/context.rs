@@ -118,12 +118,8 @@ impl PersonContext {
     }
 
     /// Returns the hidden form field `id`, which tells a form's handler which account to change.
-    pub fn id_field(&self) -> Vec<(&'static str, String)> {
-        vec![("id", self.account().id.clone())]
-    }
-
-    pub fn is_refused(&self, form: &str) -> bool {
-        self.frame.flash.is_from(form) && self.frame.flash.refusal_as::<AdminRefusal>().is_some()
+    pub fn id_field(&self) -> Vec<(FormField, String)> {
+        vec![("id".into(), self.account().id.clone())]
     }
 
     /// Renders a form that changes the person. Its "Cancel" link leads back to the person's page.
@@ -179,10 +175,4 @@ pub fn with_punycode(DisplayAddress { address, ascii_address }: &DisplayAddress)
 /// Redirects to a person's page, with `text` as the success message.
 pub fn changed(account: &AccountView, text: String) -> Reply {
     done(paths::PERSON, text).for_id(&account.id)
-}
-
-/// Summarises a change to the person with this ID, for the page on which the admin verifies again (a step-up).
-pub async fn summarize(admin: &Management, id: &Text, action: String) -> UiResult<(ActionSummary, AccountView)> {
-    let account = admin.inspection().account(&id.text()).await?;
-    Ok((ActionSummary::new(action).detail(t!("console-person"), describe_account(&account)), account))
 }

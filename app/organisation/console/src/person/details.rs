@@ -1,17 +1,15 @@
 //! Changes a person's name and email address.
 
 use postern_admin::AccountAction;
-use postern_core::model::RequestField;
 use postern_identity::people::LifecycleState;
 
-use super::actions::label;
-use super::context::{PersonContext, Subpage, changed, summarize};
+use super::context::{PersonContext, Subpage, changed};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_DETAILS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SetDetails>(PAGE).summary(summarize_details))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<SetDetails>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -42,39 +40,28 @@ fn synced_name(context: &PersonContext) -> AnyView {
 }
 
 fn name_field(context: &PersonContext) -> AnyView {
-    let current = context.account().display_name.as_deref().unwrap_or_default();
-    let entered = |field| context.frame.entered(SetDetails::PATH, field, current);
-    let fields = vec![(field!(SetDetails.shown_name), entered(field!(SetDetails.shown_name)))];
+    let value = context.account().display_name.clone().unwrap_or_default();
+    let shown = field!(SetDetails.shown_name);
+    let fields = vec![(shown, shown.value_or(&value))];
 
-    let name = field!(SetDetails.name);
-    let value = entered(name);
-    let refused = is_name_refused(context);
+    let field = field!(SetDetails.name);
     let label = t!("console-name");
     view! {
         <Hidden fields />
-        <TextField name label value refused presence=Presence::Optional autocomplete="off" />
+        <TextField field label value presence=Presence::Optional autocomplete="off" />
     }
     .into_any()
 }
 
 fn address_field(context: &PersonContext) -> AnyView {
-    let name = field!(SetDetails.address);
-    let value = context.frame.entered(SetDetails::PATH, name, "");
-    let refused = context.is_refused(SetDetails::PATH) && !is_name_refused(context);
+    let field = field!(SetDetails.address);
     let label = t!("console-person-set-address", "optional");
     let hint = match context.account().state {
         LifecycleState::Invited => t!("console-person-set-address", "invited"),
         _ => t!("console-person-set-address", "hint", name = context.name()),
     };
     let presence = Presence::Optional;
-    view! { <TextField name label value hint refused presence inputmode="email" autocomplete="off" /> }.into_any()
-}
-
-fn is_name_refused(context: &PersonContext) -> bool {
-    match context.frame.flash.refusal_as::<AdminRefusal>() {
-        Some(AdminRefusal::Shared(Refusal::BadSetting(field))) => field == RequestField::DisplayName,
-        refusal => refusal == Some(AdminRefusal::NameFromDirectory),
-    }
+    view! { <TextField field label hint presence inputmode="email" autocomplete="off" /> }.into_any()
 }
 
 /// Saves a person's name and address. `shown_name` is the name that the form showed when it was loaded. A blank
@@ -108,18 +95,4 @@ async fn set_details(id: Text, name: Text, shown_name: Text, address: Text) -> U
 /// cannot overwrite a change that somebody else has made meanwhile.
 fn edited_name<'a>(name: &'a Text, shown: &Text) -> Option<&'a str> {
     (name.optional() != shown.optional()).then(|| name.text().trim())
-}
-
-async fn summarize_details(admin: Management, form: SetDetails) -> UiResult<ActionSummary> {
-    let address = form.address.optional();
-    let action = if address.is_some() { AccountAction::SetAddress } else { AccountAction::SetName };
-    let (mut summary, account) = summarize(&admin, &form.id, label(action)).await?;
-
-    if let Some(name) = edited_name(&form.name, &form.shown_name) {
-        summary = summary.detail(t!("console-name"), if name.is_empty() { account.user_name.as_str() } else { name });
-    }
-    if let Some(address) = address {
-        summary = summary.detail(t!("console-person-set-address", "label"), address).destructive();
-    }
-    Ok(summary)
 }

@@ -3,12 +3,11 @@
 //! Removing the date has its own form, rather than being done with an empty field. Browsers submit an incomplete date
 //! as an empty value, so a typing mistake would otherwise remove the date.
 
-use postern_admin::{AccountAction, parse_end_date};
+use postern_admin::parse_end_date;
 use postern_identity::i18n::time;
 use postern_identity::people::LifecycleState;
 
-use super::actions::label;
-use super::context::{PersonContext, Subpage, changed, summarize};
+use super::context::{PersonContext, Subpage, changed};
 use crate::end_date::{end_date_field, last_moment};
 use crate::prelude::*;
 
@@ -17,8 +16,8 @@ const PAGE: Page = paths::PERSON_END_DATE;
 pub fn routes() -> Router<Console> {
     Router::new()
         .route(PAGE.path(), get(load_page))
-        .merge(form::<SetEndDate>(PAGE).summary(summarize_date))
-        .merge(form::<RemoveEndDate>(PAGE).summary(summarize_removal))
+        .merge(tried_form::<SetEndDate>(PAGE))
+        .merge(tried_form::<RemoveEndDate>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -43,9 +42,7 @@ pub fn may_extend(context: &PersonContext) -> bool {
 pub fn view(context: &PersonContext) -> Subpage {
     let current = last_moment(context.account().ends_at.as_deref());
     let day = current.map(|at| i18n::time_zone().iso_day(at)).unwrap_or_default();
-    let name = field!(SetEndDate.end_date);
-    let value = context.frame.entered(SetEndDate::PATH, name, &day);
-    let field = end_date_field(&context.frame, name, value, Presence::Required);
+    let field = end_date_field(field!(SetEndDate.end_date), day, Presence::Required);
 
     let effect = match current {
         Some(_) if !may_extend(context) => t!("console-end-date", "only-earlier"),
@@ -95,14 +92,4 @@ async fn save(admin: &Management, id: &str, ends_at: Option<Timestamp>) -> UiRes
         lines.push(t!("console-end-date", "stays-disabled"));
     }
     Ok(changed(&account, lines.join("\n")))
-}
-
-async fn summarize_date(admin: Management, form: SetEndDate) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&admin, &form.id, label(AccountAction::SetEndDate)).await?;
-    Ok(summary.detail(t!("console-end-date"), form.end_date.text()))
-}
-
-async fn summarize_removal(admin: Management, form: RemoveEndDate) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&admin, &form.id, t!("console-end-date", "remove")).await?;
-    Ok(summary)
 }

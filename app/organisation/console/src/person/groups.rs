@@ -4,13 +4,13 @@ use itertools::Itertools;
 use postern_core::model::GroupName;
 use postern_management::GroupView;
 
-use super::context::{PersonContext, Subpage, changed, summarize};
+use super::context::{PersonContext, Subpage, changed};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_GROUPS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SetGroups>(PAGE).summary(summarize_groups))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<SetGroups>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -20,9 +20,8 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 }
 
 pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
-    let current: Vec<_> = context.account().admin_groups().map(ToString::to_string).collect();
-    let chosen = context.frame.entered_values(SetGroups::PATH, field!(SetGroups.group), &current);
-    let shown = context.frame.entered_values(SetGroups::PATH, field!(SetGroups.shown), &current);
+    let chosen: Vec<_> = context.account().admin_groups().map(ToString::to_string).collect();
+    let shown = field!(SetGroups.shown).submitted().unwrap_or_else(|| chosen.clone());
     let fixed: Vec<_> = context.link().into_iter().flat_map(|link| &link.groups).map(ToString::to_string).collect();
 
     let hidden = shown.into_iter().map(|name| (field!(SetGroups.shown), name)).collect();
@@ -33,7 +32,7 @@ pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
     };
     let fields = view! {
         <Hidden fields=hidden />
-        <GroupPicker name=field!(SetGroups.group) legend=t!("console-groups") hint groups chosen fixed />
+        <GroupPicker field=field!(SetGroups.group) legend=t!("console-groups") hint groups chosen fixed />
     };
     context.subpage(t!("console-person-set-groups"), context.form(SetGroups::PATH, t!("console-save"), fields))
 }
@@ -64,15 +63,6 @@ async fn set_groups(
         }
     };
     Ok(changed(&account, report))
-}
-
-async fn summarize_groups(admin: Management, form: SetGroups) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&admin, &form.id, t!("console-person-set-groups")).await?;
-    let join = difference(&form.group, &form.shown)?;
-    let leave = difference(&form.shown, &form.group)?;
-    Ok(summary
-        .detail(t!("console-person-set-groups", "join"), list(&join))
-        .detail(t!("console-person-set-groups", "leave"), list(&leave)))
 }
 
 /// Returns the groups that are not among `others`.

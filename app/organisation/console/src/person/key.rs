@@ -3,14 +3,13 @@
 
 use postern_admin::AccountAction;
 
-use super::actions::label;
-use super::context::{PersonContext, Subpage, changed, is_key, summarize};
+use super::context::{PersonContext, Subpage, changed, is_key};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_KEY;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<ApprovePersonKey>(PAGE).summary(summarize_key))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<ApprovePersonKey>(PAGE))
 }
 
 /// Returns whether to offer the form that approves a passkey. The admin must be allowed to approve, and the person must
@@ -29,9 +28,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 }
 
 pub fn view(context: &PersonContext) -> Subpage {
-    let name = field!(ApprovePersonKey.approval_code);
-    let value = context.frame.entered(ApprovePersonKey::PATH, name, "");
-    let refused = context.is_refused(ApprovePersonKey::PATH);
+    let field = field!(ApprovePersonKey.approval_code);
 
     let text = match context.account().role {
         Some(_) => t!("console-person-approve-key", "with-role"),
@@ -43,7 +40,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let fields = view! {
         <p>{text}</p>
         {warning}
-        <TextField name label=t!("admin-approval-code") value hint refused mono=true autocomplete="off" />
+        <TextField field label=t!("admin-approval-code") hint mono=true autocomplete="off" />
     };
     let form = context.form(ApprovePersonKey::PATH, t!("console-person-approve-key"), fields);
     context.subpage(t!("console-person-approve-key"), form)
@@ -55,9 +52,4 @@ async fn approve_person_key(id: Text, approval_code: Text) -> UiResult {
     let account = admin.inspection().account(&id.text()).await?;
     admin.accounts().approve_passkey(&id.text(), approval_code.text().trim()).await?;
     Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))
-}
-
-async fn summarize_key(admin: Management, form: ApprovePersonKey) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&admin, &form.id, label(AccountAction::ApproveKey)).await?;
-    Ok(summary.detail(t!("admin-approval-code"), form.approval_code.text()))
 }

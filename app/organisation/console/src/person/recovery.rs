@@ -4,15 +4,14 @@ use postern_admin::{AccountAction, FactorView, IssuedRecoveryLink};
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use postern_identity::people::LifecycleState;
 
-use super::actions::label;
 use super::consequences::lost_vaults;
-use super::context::{PersonContext, Subpage, factor_name, summarize};
+use super::context::{PersonContext, Subpage, factor_name};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_RECOVERY;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Recover>(paths::PERSON).summary(summarize_recovery))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Recover>(PAGE))
 }
 
 pub fn is_offered(context: &PersonContext) -> bool {
@@ -37,7 +36,7 @@ pub fn view(context: &PersonContext) -> Subpage {
     let choice = |factor: &FactorView| {
         let label = factor_name(factor);
         let hint = context.factor_facts(factor);
-        view! { <Checkbox name=field!(Recover.lost) value=factor.id.clone() label hint /> }
+        view! { <Checkbox field=field!(Recover.lost) value=factor.id.clone() label hint /> }
     };
     let choices: Vec<_> = context.account().factors.iter().map(choice).collect();
     let lost = (!choices.is_empty()).then(|| {
@@ -85,12 +84,6 @@ async fn recover(id: Text, #[server(default)] lost: Vec<String>) -> UiResult {
         lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, Field::Factor)).collect::<Result<Vec<_>, _>>()?;
     let link = admin.accounts().recover(&id.text(), &ids).await?;
     Ok(link_view(&context, &link, &lost).into_reply())
-}
-
-async fn summarize_recovery(admin: Management, form: Recover) -> UiResult<ActionSummary> {
-    let (summary, account) = summarize(&admin, &form.id, label(AccountAction::RecoveryLink)).await?;
-    let lost: Vec<_> = account.factors.iter().filter(|it| form.lost.contains(&it.id)).map(factor_name).collect();
-    Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
 }
 
 /// Shows a new recovery link and its temporary access code. `removed` has the IDs of the factors that were just

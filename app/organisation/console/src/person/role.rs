@@ -5,14 +5,13 @@ use postern_admin::AccountAction;
 use postern_core::model::Permission::ManageRoles;
 use postern_core::model::Role;
 
-use super::actions::label;
-use super::context::{PersonContext, Subpage, changed, summarize};
+use super::context::{PersonContext, Subpage, changed};
 use crate::prelude::*;
 
 const PAGE: Page = paths::PERSON_ROLE;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<GrantRole>(PAGE).summary(summarize_role))
+    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<GrantRole>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -21,26 +20,24 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 }
 
 pub fn view(context: &PersonContext) -> Subpage {
-    let name = field!(GrantRole.role);
+    let field = field!(GrantRole.role);
     let current = context.account().role;
-    let chosen = context.frame.entered(GrantRole::PATH, name, current.map(Role::name).unwrap_or_default());
     let cards = [
         (Role::HelpDesk, t!("console-person-role", "help-desk")),
         (Role::Auditor, t!("console-person-role", "auditor")),
         (Role::Administrator, t!("console-person-role", "administrator")),
     ]
     .map(|(role, hint)| {
-        let checked = chosen == role.name();
-        view! { <RadioCard name value=role.name() label=i18n::role(role) hints=vec![hint] checked /> }.into_any()
+        let checked = current == Some(role);
+        view! { <RadioCard field value=role.name() label=i18n::role(role) hints=vec![hint] checked /> }.into_any()
     });
     let replacement = current.map(|_| view! { <p>{t!("console-person-grant-role", "replaces")}</p> });
 
-    let name = field!(GrantRole.approval_code);
-    let value = context.frame.entered(GrantRole::PATH, name, "");
+    let field = field!(GrantRole.approval_code);
     let label = t!("console-person-grant-role", "key");
     let hint = t!("console-person-grant-role", "hint");
     let approval_code = context.may_take(AccountAction::ApproveKey).then(|| {
-        view! { <TextField name label value hint mono=true presence=Presence::Optional autocomplete="off" /> }
+        view! { <TextField field label hint mono=true presence=Presence::Optional autocomplete="off" /> }
     });
 
     let roles = view! { <Fieldset legend=t!("console-person-role")>{cards}</Fieldset> };
@@ -64,11 +61,4 @@ async fn grant_role(id: Text, role: Text, approval_code: Text) -> UiResult {
     admin.roles().grant_role(&id.text(), role, approval_code.optional()).await?;
     let report = t!("console-person-grant-role", "done", name = account.name(), role = i18n::role(role));
     Ok(changed(&account, report))
-}
-
-async fn summarize_role(admin: Management, form: GrantRole) -> UiResult<ActionSummary> {
-    let (summary, _) = summarize(&admin, &form.id, label(AccountAction::GrantRole)).await?;
-    Ok(summary
-        .detail(t!("console-person-role"), i18n::role(parse(form.role.text(), Field::Role)?))
-        .detail(t!("admin-approval-code"), form.approval_code.text()))
 }

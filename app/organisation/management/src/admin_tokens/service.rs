@@ -15,7 +15,6 @@ use crate::management::Management;
 use postern_admin::Admin;
 use postern_admin::Dependencies;
 use postern_admin::Field;
-use postern_admin::admin::step_up;
 use postern_admin::targets::account_mut;
 use postern_admin::{AdminRefusal, Result};
 
@@ -60,7 +59,7 @@ impl AdminTokenService {
     pub fn owner(&self) -> Result<(&SessionContext, FactorId), AdminRefusal> {
         let identity = &self.admin.identity;
         let owner = identity.session.as_ref().zip(identity.key).ok_or(AdminRefusal::Forbidden)?;
-        if identity.is_stale { Err(step_up()) } else { Ok(owner) }
+        self.admin.require_fresh_session().map(|()| owner)
     }
 
     /// Creates an admin token for the admin and notifies them. Returns the token's value, which is not stored.
@@ -111,7 +110,7 @@ impl AdminTokenService {
 
                 // A token outlives the session, so the admin must confirm this request with their passkey, whatever
                 // their role.
-                self.admin.require_assertion()?;
+                self.admin.need_assertion();
                 self.admin.save(tx, edit).await?;
                 Ok(value.to_text())
             })
@@ -127,15 +126,18 @@ impl AdminTokenService {
     pub async fn revoke(&self, token: AdminTokenId) -> Result<()> {
         let (context, _) = self.owner()?;
         let id = context.session.user;
-        let revoked = self.shared.editor.update_account(id, |user, effects| {
-            if let Some(token) = user.admin_tokens().iter().find(|it| it.id == token) {
-                effects.audit.push(self.admin.event(Action::AdminTokenRevoked).about(id, user).detail(&token.name));
-            }
-            if let Some(account) = &mut user.account {
-                account.revoke_admin_tokens_if(|it| it.id == token);
-            }
-            Ok(())
-        });
-        Ok(revoked.await?)
+
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+                let Some(revoked) = edit.user.admin_tokens().iter().find(|it| it.id == token) else {
+                    return tx.rollback_with(());
+                };
+                let event = self.admin.event(Action::AdminTokenRevoked).about(id, &edit.user).detail(&revoked.name);
+                edit.effects.audit.push(event);
+                account_mut(&mut edit.user)?.revoke_admin_tokens_if(|it| it.id == token);
+                self.admin.save(tx, edit).await
+            })
+            .await
     }
 }

@@ -142,9 +142,6 @@ impl HardwareTokenService {
             return Err(AdminRefusal::invalid_file(problems).into());
         }
 
-        if !new_tokens.is_empty() {
-            self.admin.require_assertion_if_needed()?;
-        }
         for token in new_tokens {
             self.add_token(token).await?;
             report.imported += 1;
@@ -153,20 +150,23 @@ impl HardwareTokenService {
     }
 
     /// Stores one token. Fails with `Contended` if a concurrent import has taken its seed or its serial number.
-    async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<(), InternalError> {
+    async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<()> {
         let seed_key = tables::seed(&self.shared.backend.lookup, &state);
         let key = tables::token(&serial);
-        let mut tx = self.shared.backend.begin();
-        let is_seed_free = tx.get(&seed_key).await?.is_none_or(|owner| owner == serial);
-        let is_serial_free = tx.get(&key).await?.is_none_or(|known| is_replaceable(&known));
-        tx.put(&seed_key, &serial, None)?;
-        self.shared.audit.stage(&mut tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?;
-        tx.put(&key, &InventoryRecord { serial, state, was_used: false, user: None }, None)?;
-        if is_seed_free && is_serial_free && tx.commit().await?.is_done() {
-            Ok(())
-        } else {
-            Err(InternalError::Contended)
-        }
+        let record = InventoryRecord { serial: serial.clone(), state, was_used: false, user: None };
+
+        self.admin
+            .transact(async |tx| {
+                let is_seed_free = tx.get(&seed_key).await?.is_none_or(|owner| owner == serial);
+                let is_serial_free = tx.get(&key).await?.is_none_or(|known| is_replaceable(&known));
+                if !is_seed_free || !is_serial_free {
+                    return Err(InternalError::Contended.into());
+                }
+                tx.put(&seed_key, &serial, None)?;
+                tx.put(&key, &record, None)?;
+                Ok(self.shared.audit.stage(tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?)
+            })
+            .await
     }
 
     /// Assigns a token to an account, whose owner then has to confirm it. With `None`, the token becomes unassigned. In

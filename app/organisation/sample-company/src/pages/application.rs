@@ -161,7 +161,7 @@ fn payroll() -> AnyView {
 fn payroll_explanation() -> AnyView {
     view! {
         <p>{t!("sample-payroll-explanation")}</p>
-        <ButtonForm once=true action=OpenConsole::PATH label=t!("sample-company-console") />
+        <ButtonForm action=OpenConsole::PATH label=t!("sample-company-console") />
     }
     .into_any()
 }

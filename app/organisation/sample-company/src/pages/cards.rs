@@ -17,7 +17,7 @@ pub fn EntryCards() -> impl IntoView {
 /// Renders a sentence with two inline buttons, for the walkthrough's overview. One signs in as an employee, and the
 /// other opens the console.
 pub fn offer() -> AnyView {
-    let button = |action, label: String| view! { <ButtonForm once=true action label kind=Kind::Quiet /> };
+    let button = |action, label: String| view! { <ButtonForm action label kind=Kind::Quiet /> };
     let employee = button(SignInAsEmployee::PATH, t!("walkthrough-company", "employee"));
     let console = button(OpenConsole::PATH, t!("walkthrough-company", "console"));
 
@@ -31,8 +31,8 @@ pub fn banner() -> AnyView {
     view! {
         <div class="entry-banner">
             <p class="entry-words"><strong>{title}</strong>" "<span>{text}</span></p>
-            <ButtonForm once=true action=OpenConsole::PATH label=t!("sample-company-console") kind=Kind::Quiet />
-            <ButtonForm once=true action=SignInAsEmployee::PATH label=t!("sample-company-employee") />
+            <ButtonForm action=OpenConsole::PATH label=t!("sample-company-console") kind=Kind::Quiet />
+            <ButtonForm action=SignInAsEmployee::PATH label=t!("sample-company-employee") />
         </div>
     }
     .into_any()
@@ -42,7 +42,7 @@ pub fn banner() -> AnyView {
 /// `once`, a repeated submission gets the same response as the first.
 fn card(action: &'static str, icon: IconName, Message { title, text }: Message) -> AnyView {
     view! {
-        <PostForm action once=true>
+        <PostForm action>
             <button type="submit" class="entry-card">
                 <Emblem icon />
                 <span class="entry-words"><strong>{title}</strong>" "<span>{text}</span></span>

@@ -108,7 +108,7 @@ pub fn confirmation_view(loss: Loss) -> AnyView {
             <Avatar name=EMPLOYEE />
             <Heading title=t!("sample-company-switch", name = EMPLOYEE) lede />
             <div class="actions">
-                <ButtonForm once=true action=SignInAsEmployee::PATH label hidden />
+                <ButtonForm action=SignInAsEmployee::PATH label hidden />
                 {save}
                 <ButtonLink label=t!("console-cancel") href=COMPANY_PAGE.path() kind=Kind::Quiet />
             </div>

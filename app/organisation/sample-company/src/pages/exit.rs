@@ -56,7 +56,7 @@ pub fn leave_action() -> AnyView {
 
 /// Renders the button that signs the employee out and starts the walkthrough.
 fn leave_button() -> AnyView {
-    view! { <ButtonForm action=Leave::PATH label=t!("sample-company-leave", "button") /> }.into_any()
+    view! { <ButtonForm repeatable=true action=Leave::PATH label=t!("sample-company-leave", "button") /> }.into_any()
 }
 
 pub fn view() -> AnyView {

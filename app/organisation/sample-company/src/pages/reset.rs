@@ -36,7 +36,7 @@ pub fn view() -> AnyView {
                 <p>{t!("sample-company-reset", "kept")}</p>
             </div>
             <div class="actions">
-                <ButtonForm once=true action=ResetCompany::PATH label=t!("sample-company-reset") kind=Kind::Danger />
+                <ButtonForm action=ResetCompany::PATH label=t!("sample-company-reset") kind=Kind::Danger />
                 <ButtonLink label=t!("console-cancel") href=PAGE.path() kind=Kind::Quiet />
             </div>
         </CardPage>

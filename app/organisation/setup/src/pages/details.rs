@@ -1,6 +1,5 @@
 //! `/setup`: the first step, which asks for a name, an email address and a user name.
 
-use postern_core::model::RequestField;
 use postern_sign_in::factors::passkey::NoScriptNote;
 use postern_web::ui::link::SCRIPT;
 use postern_web::ui::prelude::*;
@@ -13,9 +12,6 @@ use crate::paths;
 use crate::service::AdministratorDetails;
 
 const PAGE: Page = paths::SETUP;
-pub(super) const NAME: &str = field!(SaveDetails.display_name);
-pub(super) const ADDRESS: &str = field!(SaveDetails.address);
-const USER_NAME: &str = field!(SaveDetails.username);
 
 pub(super) fn routes() -> Router<SetupPages> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<SaveDetails>(PAGE).session(StartSession::Always))
@@ -40,9 +36,6 @@ async fn save_details(display_name: Text, address: Text, username: Text) -> UiRe
     let details =
         setup.check_details(link::ticket().expose(), display_name.text(), address.text(), username.optional()).await?;
     Draft::save(&setup, &visitor.context, details).await?;
-    // Clear the flash message, so that somebody who returns to this step sees the saved details and not the input of an
-    // earlier, refused attempt.
-    visitor.clear_flash().await?;
     Ok(Reply::redirect(Page::SETUP_PASSKEY))
 }
 
@@ -56,21 +49,13 @@ pub(super) fn DetailsPage(
     now: Timestamp,
     expires_at: Timestamp,
 ) -> impl IntoView {
-    let saved_user_name = saved.as_ref().and_then(|saved| saved.chosen_user_name.clone()).map(String::from);
-    let (saved_name, saved_address) = saved.map(|saved| (saved.name, saved.address.to_string())).unwrap_or_default();
-    let name = flash.echoed(NAME).map_or(saved_name, str::to_owned);
-    let address = flash.echoed(ADDRESS).map_or(saved_address, str::to_owned);
-    let user_name = flash.echoed(USER_NAME).map(str::to_owned).or(saved_user_name).unwrap_or_default();
+    let user_name =
+        saved.as_ref().and_then(|saved| saved.chosen_user_name.clone()).map(String::from).unwrap_or_default();
+    let (name, address) = saved.map(|saved| (saved.name, saved.address.to_string())).unwrap_or_default();
 
     // Do not show `LinkExpired`. This page is only rendered with a valid link, so that refusal was about an earlier
     // link.
     let refusal = flash.refusal().filter(|refusal| **refusal != Refusal::LinkExpired);
-    let refused_field = refusal.map(|refusal| match refusal {
-        Refusal::BadSetting(RequestField::Username) => USER_NAME,
-        Refusal::BadSetting(_) => NAME,
-        _ => ADDRESS,
-    });
-    let is_refused = move |field: &str| refused_field == Some(field);
     let note = refusal.map(|refusal| describe(refusal, now, &SetupWording));
 
     view! {
@@ -78,25 +63,23 @@ pub(super) fn DetailsPage(
             <Heading title=t!("setup-title") lede=t!("setup-intro", portal = &portal) />
             <NoScriptNote>{t!("setup-no-scripts")}</NoScriptNote>
             <Note note />
-            <PostForm once=true action=SaveDetails::PATH class="stack">
-                <TextField label=t!("setup-name") name=NAME value=name autocomplete="name" maxlength=64 refused=is_refused(NAME) />
+            <PostForm action=SaveDetails::PATH class="stack">
+                <TextField label=t!("setup-name") field=field!(SaveDetails.display_name) value=name autocomplete="name" maxlength=64 />
                 <TextField
                     label=t!("setup-address")
-                    name=ADDRESS
+                    field=field!(SaveDetails.address)
                     value=address
                     kind="email"
                     autocomplete="email"
                     hint={if holds_emails() { t!("setup-address", "held") } else { t!("setup-address", "hint") }}
-                    refused=is_refused(ADDRESS)
                 />
                 <TextField
                     label=t!("setup-user-name")
-                    name=USER_NAME
+                    field=field!(SaveDetails.username)
                     value=user_name
                     autocomplete="off"
                     presence=Presence::Optional
                     hint=t!("setup-user-name", "hint")
-                    refused=is_refused(USER_NAME)
                 />
                 <Submit label=t!("setup-continue") />
             </PostForm>

@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
 use super::codes::CodesPage;
-use super::details::{ADDRESS, DetailsPage, NAME};
+use super::details::DetailsPage;
 use super::draft::Draft;
 use super::layout::{MailState, ServerState};
 use super::link::{CompletePage, NeedsLinkPage};
@@ -36,7 +36,7 @@ fn server_with_warnings() -> ServerState {
 fn details(samples: &mut Samples) {
     let now = at();
     let expires_at = now + Duration::from_mins(28);
-    let taken = FlashMessage::from(Refusal::AddressTaken).with(NAME, "Ada Okafor").with(ADDRESS, "ada@example.org");
+    let taken = FlashMessage::from(Refusal::AddressTaken);
     for (name, server, flash) in [
         ("setup-details", healthy_server(), FlashMessage::default()),
         ("setup-details-address-taken", server_with_warnings(), taken),

@@ -23,11 +23,10 @@ pub fn routes() -> Router<ForwardAuth> {
 
 async fn load_page(me: SignedIn, State(forward_auth): State<ForwardAuth>) -> UiResult {
     let state = &me.state;
-    let flash = me.flash(PAGE).await?;
     let offered = forward_auth.offered_hosts(state);
     let has_protected = offered.iter().any(|host| host.lowest_level < host.highest_level);
     let hosts = offered.into_iter().map(|offered| offered.host).collect();
-    let page = view! { <NewAppPasswordPage hosts has_protected flash now=state.now /> };
+    let page = view! { <NewAppPasswordPage hosts has_protected /> };
     Ok(Reply::page(t!("app-password-create"), &[], page))
 }
 
@@ -72,31 +71,27 @@ pub fn NewAppPasswordPage(
     hosts: Vec<String>,
     /// Whether any application has paths that require a higher assurance level.
     has_protected: bool,
-    flash: FlashMessage,
-    now: Timestamp,
 ) -> impl IntoView {
-    let note = flash.note(now, &AppPasswordWording);
-    let note = note.or_else(|| hosts.is_empty().then(|| NoteView::info(message!("app-password-no-application"))));
-    let is_bad_name = matches!(flash.refusal(), Some(Refusal::BadSetting(RequestField::Name)));
-
     let content = if hosts.is_empty() {
-        view! { <p class="footnote"><a href=Page::SECURITY.path()>{t!("app-password-back")}</a></p> }.into_any()
+        view! {
+            <Note note=NoteView::info(message!("app-password-no-application")) />
+            <p class="footnote"><a href=Page::SECURITY.path()>{t!("app-password-back")}</a></p>
+        }
+        .into_any()
     } else {
+        let options = lifetime_choices().map(|(value, label)| (value.to_owned(), label)).collect();
         view! {
             <Card>
-                <PostForm once=true action=Create::PATH class="stack">
+                <PostForm action=Create::PATH class="stack">
                     <TextField
                         label=t!("app-password-name")
-                        name=field!(Create.name)
-                        value=flash.echoed(field!(Create.name)).unwrap_or_default()
+                        field=field!(Create.name)
                         autocomplete="off"
                         maxlength=40
                         hint=t!("app-password-name-hint")
-                        refused=is_bad_name
-                        autofocus=is_bad_name
                     />
-                    {applications(&hosts, has_protected, &flash)}
-                    {lifetimes(&flash)}
+                    {applications(&hosts, has_protected)}
+                    <RadioButtons field=field!(Create.lifetime) legend=t!("app-password-duration") options chosen=DEFAULT_LIFETIME />
                     <div class="actions">
                         <Submit label=t!("app-password-create") />
                         <ButtonLink label=t!("app-password-back") href=Page::SECURITY.path() kind=Kind::Quiet />
@@ -108,35 +103,30 @@ pub fn NewAppPasswordPage(
     };
 
     view! {
-        <CardPage>
-            <Heading title=t!("app-password-heading") lede=t!("app-password-intro") />
-            <Note note />
+        <FormPage title=t!("app-password-heading") lede=t!("app-password-intro") wording=&AppPasswordWording>
             {content}
-        </CardPage>
+        </FormPage>
     }
 }
 
-fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> AnyView {
+fn applications(hosts: &[String], has_protected: bool) -> AnyView {
     let checkbox = |host: &String| {
-        let checked = hosts.len() == 1 || flash.echoed_values(field!(Create.host)).any(|chosen| chosen == host);
+        let label = host.clone();
         view! {
-            <label class="tick">
-                <input type="checkbox" name=field!(Create.host) value=host.clone() checked=checked />
-                <span class="tick-words">{host.clone()}</span>
-            </label>
+            <Tick field=field!(Create.host) value=host.clone() checked=hosts.len() == 1>
+                <span class="tick-words">{label}</span>
+            </Tick>
         }
     };
 
     let protected = has_protected.then(|| {
-        let checked = flash.echoed(field!(Create.protected)).is_some_and(|value| !value.is_empty());
         view! {
-            <label class="tick">
-                <input type="checkbox" name=field!(Create.protected) value="1" checked=checked />
+            <Tick field=field!(Create.protected) value="1">
                 <span class="tick-words">
                     <span class="tick-name">{t!("app-password-protected")}</span>
                     <span class="quiet small">{t!("app-password-protected-hint")}</span>
                 </span>
-            </label>
+            </Tick>
         }
     });
 
@@ -145,25 +135,6 @@ fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> 
             <legend>{t!("app-password-applications")}</legend>
             {hosts.iter().map(checkbox).collect_view()}
             {protected}
-        </fieldset>
-    }
-    .into_any()
-}
-
-fn lifetimes(flash: &FlashMessage) -> AnyView {
-    let chosen = flash.echoed(field!(Create.lifetime)).filter(|days| !days.is_empty()).unwrap_or(DEFAULT_LIFETIME);
-    let choices = lifetime_choices().map(|(value, label)| {
-        view! {
-            <label class="choice">
-                <input type="radio" name=field!(Create.lifetime) value=value checked=value == chosen />
-                <span>{label}</span>
-            </label>
-        }
-    });
-    view! {
-        <fieldset>
-            <legend>{t!("app-password-duration")}</legend>
-            <div class="choices">{choices.collect_view()}</div>
         </fieldset>
     }
     .into_any()

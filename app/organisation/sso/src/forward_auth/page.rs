@@ -15,7 +15,7 @@ use postern_identity::i18n::support_contact;
 use postern_web::session::{Notes, cookies};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{
-    ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, handle_refusal,
+    ApplicationRequest, Destination, Follow, Notice, PendingStepUp, RefusedForm, ReturnAddress, SignedInAs,
     request_parts, return_application,
 };
 
@@ -195,8 +195,9 @@ async fn step_up(
     };
 
     if !with.is_empty() {
-        let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
-        return Ok(handle_refusal(visitor, form, Refusal::StepUp { with }.into()).await?);
+        let echoed = vec![("host".into(), host.to_owned())];
+        let form = RefusedForm { echoed, ..RefusedForm::for_page(page.address.page(), "") };
+        return Ok(PendingStepUp::begin(visitor, form, with).await?);
     }
 
     if required_level != FactorLevel::Passkey {

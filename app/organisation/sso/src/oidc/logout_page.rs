@@ -63,7 +63,7 @@ async fn load_page(visitor: Visitor, State(provider): State<Provider>) -> UiResu
         return sign_out(&visitor, &provider, logout, leave).await;
     }
 
-    let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
+    let field = |name| Some((FormField::from(name), parameters.optional(name).ok()??.to_owned()));
     let hidden = PARAMETERS.into_iter().filter(|_| logout.is_some()).filter_map(field).collect();
     let address = state.address()?.map(|address| address.to_string());
     Ok(Reply::page(

@@ -379,7 +379,7 @@ pub fn ConfirmationPage(
     let title = t!("oidc-confirm", name = &name);
     let lede = t!("gate-signed-in-as", address = &address);
     let switch = can_switch.then(|| {
-        view! { <ButtonForm action=SwitchAccount::PATH label=t!("gate-switch-account") kind=Kind::Outlined /> }
+        view! { <ButtonForm repeatable=true action=SwitchAccount::PATH label=t!("gate-switch-account") kind=Kind::Outlined /> }
     });
 
     view! {
@@ -389,7 +389,7 @@ pub fn ConfirmationPage(
             <Card>
                 {access}
                 <div class="actions">
-                    <ButtonForm action=Proceed::PATH label hidden />
+                    <ButtonForm repeatable=true action=Proceed::PATH label hidden />
                     {switch}
                 </div>
             </Card>

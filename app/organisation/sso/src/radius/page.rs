@@ -7,7 +7,7 @@ use postern_core::factor::email_code;
 use postern_self_service::{Accounts, flash_note};
 use postern_web::ui::path::id_query;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
+use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress};
 use serde::{Deserialize, Serialize};
 
 use super::service::Radius;
@@ -102,14 +102,9 @@ async fn find_application(accounts: &Accounts, state: &SessionState, id: &str) -
 
 /// Redirects to a step-up that accepts only an email code, and then returns here.
 async fn ask_for_email_code(visitor: &Visitor, application: &ApplicationVerdict) -> UiResult {
-    let summary = ActionSummary::new(t!("connect-mailbox", "action"));
-    let form = RefusedForm {
-        query: id_query(&application.id),
-        summary: Some(summary),
-        ..RefusedForm::for_page(PAGE, Vec::new())
-    };
-    let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
-    Ok(handle_refusal(visitor, form, step_up.into()).await?)
+    let form = RefusedForm::for_page(PAGE, &id_query(&application.id));
+    let form = form.with_summary(|| ActionSummary::new(t!("connect-mailbox", "action")));
+    Ok(PendingStepUp::begin(visitor, form, vec![email_code::KIND]).await?)
 }
 
 #[server(prefix = "/forms", endpoint = "account/unlock-application", protocol = HtmlForm<ConnectServices>)]
@@ -178,7 +173,7 @@ fn obstacle(application: &ApplicationVerdict, add_app_url: String) -> Option<Any
         AccessVerdict::Locked => {
             let label = t!("connect-locked", "action");
             let hidden = vec![(field!(UnlockApplication.id), application.id.clone())];
-            let action = view! { <ButtonForm once=true action=UnlockApplication::PATH label hidden /> };
+            let action = view! { <ButtonForm action=UnlockApplication::PATH label hidden /> };
             (message!("connect-locked", contact = contact()), action.into_any())
         }
         AccessVerdict::NoAuthenticator => {

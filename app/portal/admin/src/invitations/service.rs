@@ -15,7 +15,7 @@ use postern_identity::accounts::{
     UserEdit, address_factor, address_of, load_issuer, stage_queued_email, tables, user_names,
 };
 use postern_identity::admission::{INVITATION, Invitee, end_withdrawn_invitation, revoke_invitation};
-use postern_identity::audit::Action;
+use postern_identity::audit::{Action, Trial};
 use postern_identity::email::{InvitationEmail, Person};
 use postern_identity::i18n;
 use postern_identity::people::{AccountFilter, AccountOrder};
@@ -242,7 +242,7 @@ impl InvitationService {
     }
 
     pub(super) fn for_trial(&self) -> Self {
-        Self { admin: self.admin.for_trial(), ..self.clone() }
+        Self { admin: self.admin.for_trial(Trial::default()), ..self.clone() }
     }
 
     async fn stage_invitation(

@@ -57,7 +57,7 @@ async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult 
     let flash = visitor.flash(PAGE).await?;
 
     let selected: Option<ApiKeyId> = notes(&mfa_api).get(context, SELECTED_API_KEY).await?;
-    let id = query("id").or_else(|| flash.echoed(field!(Disable.id)).map(str::to_owned));
+    let id = query("id").or_else(|| flash.echoed(field!(Disable.id).name).map(str::to_owned));
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
     let found = async {
         let owner = mfa_api.owner(&state).await?;
@@ -129,7 +129,7 @@ pub fn DisablePage(api_key: ApiKeyRecord, step: Step, flash: FlashMessage, now: 
                 <p class="footnote"><code>{key}</code></p>
                 <Consequences />
                 <div class="actions">
-                    <ButtonForm once=true action=Disable::PATH label=t!("api-keys-disable-now") kind=Kind::Danger hidden />
+                    <ButtonForm action=Disable::PATH label=t!("api-keys-disable-now") kind=Kind::Danger hidden />
                     <BackToKeys />
                 </div>
             </Card>
@@ -139,7 +139,7 @@ pub fn DisablePage(api_key: ApiKeyRecord, step: Step, flash: FlashMessage, now: 
             <Heading title=t!("api-keys-again-heading") lede=t!("api-keys-again-intro", address = &address) />
             <Note note />
             <div class="actions">
-                <ButtonForm once=true action=SendCode::PATH label=t!("api-keys-send") hidden />
+                <ButtonForm action=SendCode::PATH label=t!("api-keys-send") hidden />
                 <BackToKeys />
             </div>
         }
@@ -197,8 +197,8 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
             <Note note />
             <Card>
                 <Consequences />
-                <PostForm once=true action=DisableBySecret::PATH class="stack">
-                    {credential_inputs(names, [t!("api-keys-key"), t!("api-keys-secret")], &flash)}
+                <PostForm action=DisableBySecret::PATH class="stack">
+                    {credential_inputs(names, [t!("api-keys-key"), t!("api-keys-secret")], String::new())}
                     <div class="actions">
                         <Submit label=t!("api-keys-disable-now") kind=Kind::Danger />
                         <BackToKeys />

@@ -5,17 +5,15 @@ use postern_core::factor::email_code::{self, Purpose};
 use postern_core::model::{EmailAddress, UserId};
 use postern_identity::email::CodeForm;
 use postern_sign_in::factors::email::FormTarget;
-use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
+use postern_sign_in::factors::email::cards::{AddressCard, AddressWording, CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCodes};
 use postern_web::ui::ApiKeyOwner;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
+use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress};
 
 use super::row::KeyRow;
 use super::secret::{Activate, Create};
-use super::shared::{
-    CredentialFields, KeyOutcome, SCRIPTS, current_owner, has_invalid_fields, reference_link, refusal_note,
-};
+use super::shared::{CredentialFields, KeyOutcome, SCRIPTS, current_owner, reference_link, refusal_note};
 use crate::paths;
 use crate::service::{MfaApi, OwnedApiKey};
 
@@ -32,7 +30,7 @@ pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
 }
 
 pub enum Stage {
-    EnterAddress(AddressForm),
+    EnterAddress,
     EnterCode(SentCodeView),
     /// The email address belongs to an account, so the user must sign in.
     SignIn {
@@ -55,9 +53,7 @@ async fn load_page(ApiKeyOwner(visitor): ApiKeyOwner, State(mfa_api): State<MfaA
     let codes = EmailCodes::new(&mfa_api.identity);
     let state = visitor.state().await?;
     if state.account().is_some() && !state.user().has_proved_address() {
-        let form = RefusedForm::for_page(PAGE, Vec::new());
-        let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
-        return Ok(handle_refusal(&visitor, form, step_up.into()).await?);
+        return Ok(PendingStepUp::begin(&visitor, RefusedForm::for_page(PAGE, ""), vec![email_code::KIND]).await?);
     }
 
     let flash = visitor.flash(PAGE).await?;
@@ -67,7 +63,7 @@ async fn load_page(ApiKeyOwner(visitor): ApiKeyOwner, State(mfa_api): State<MfaA
     let changes_address = flash.echoed("address").is_some() || flash.outcome() == Some(Outcome::AnotherAddress);
 
     let stage = if !is_account && changes_address {
-        Stage::EnterAddress(AddressForm::new(&flash, now, &AddressWording))
+        Stage::EnterAddress
     } else if !is_account
         && let Some(code) = codes.pending(&visitor.context, Purpose::Prove).await?
         && owner.as_ref() != Some(&code.to)
@@ -83,7 +79,7 @@ async fn load_page(ApiKeyOwner(visitor): ApiKeyOwner, State(mfa_api): State<MfaA
                 let href = ReturnAddress::new(&visitor.site, Destination::Page(PAGE))?.append_to(Page::SIGN_IN.path());
                 Stage::SignIn { address, href }
             }
-            None => Stage::EnterAddress(AddressForm::default()),
+            None => Stage::EnterAddress,
         }
     };
 
@@ -126,10 +122,10 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
     let note = flash_note(&flash, now);
 
     match stage {
-        Stage::EnterAddress(form) => {
-            let note = form.note.clone().or(note);
+        Stage::EnterAddress => {
+            let note = flash.note(now, &AddressWording).or(note);
             let send = action::<email::SendCode>(FORM_SCOPE);
-            let card = view! { <AddressCard send form hint=t!("api-keys-address-hint") /> };
+            let card = view! { <AddressCard send hint=t!("api-keys-address-hint") /> };
             topics(t!("api-keys-title"), note, t!("api-keys-verify-first"), card.into_any())
         }
         Stage::EnterCode(mut sent) => {
@@ -191,7 +187,7 @@ fn code_page(sent: SentCodeView) -> AnyView {
 
 #[component]
 fn OtherAddress() -> impl IntoView {
-    view! { <ButtonForm action={action::<email::UseAnotherAddress>(FORM_SCOPE)} label=t!("api-keys-another") kind=Kind::Quiet /> }
+    view! { <ButtonForm repeatable=true action={action::<email::UseAnotherAddress>(FORM_SCOPE)} label=t!("api-keys-another") kind=Kind::Quiet /> }
 }
 
 fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
@@ -202,32 +198,30 @@ fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &Flash
         view! { <ul class="items">{rows}</ul> }.into_any()
     };
 
-    let is_activation_next = needs_gateway || has_invalid_fields(flash) || flash.get() == Some(KeyOutcome::Sent);
+    let is_activation_next =
+        needs_gateway || field!(Activate.key).submitted().is_some() || flash.get() == Some(KeyOutcome::Sent);
     let kind = if is_activation_next { Kind::Outlined } else { Kind::Filled };
     let new_key = if needs_gateway {
         view! { <p class="hint">{t!("api-keys-ask-elsewhere", contact = contact())}</p> }.into_any()
     } else if account.is_some() {
-        creation_form(flash, kind)
+        creation_form(kind)
     } else {
-        view! { <ButtonForm once=true action=RequestKey::PATH label=t!("api-keys-ask-now") kind icon=IconName::Mail /> }
+        view! { <ButtonForm action=RequestKey::PATH label=t!("api-keys-ask-now") kind icon=IconName::Mail /> }
             .into_any()
     };
 
     view! {
         {rows}
         <div class="topic-actions">{new_key}{account.is_none().then(OtherAddress)}</div>
-        {activation_form(flash, is_activation_next, account.is_none())}
+        {activation_form(is_activation_next, account.is_none())}
     }
     .into_any()
 }
 
-fn creation_form(flash: &FlashMessage, kind: Kind) -> AnyView {
-    let value = flash.echoed(field!(Create.name)).unwrap_or_default().to_owned();
-    let refused = matches!(flash.refusal(), Some(Refusal::BadSetting(_)));
-
+fn creation_form(kind: Kind) -> AnyView {
     view! {
-        <PostForm once=true action=Create::PATH class="new-key">
-            <TextField label=t!("api-keys-new-name") name=field!(Create.name) value autocomplete="off" maxlength=40 refused>
+        <PostForm action=Create::PATH class="new-key">
+            <TextField label=t!("api-keys-new-name") field=field!(Create.name) autocomplete="off" maxlength=40>
                 <Submit label=t!("api-keys-create") kind icon=IconName::Plus />
             </TextField>
         </PostForm>
@@ -237,22 +231,17 @@ fn creation_form(flash: &FlashMessage, kind: Kind) -> AnyView {
 
 /// Renders the form that activates an emailed API key. The form starts expanded if activation is the user's next step
 /// (`is_next`), or if the user is not signed in (`is_visitor`).
-fn activation_form(flash: &FlashMessage, is_next: bool, is_visitor: bool) -> AnyView {
-    let value =
-        flash.echoed(field!(Activate.key)).filter(|_| flash.is_from(Activate::PATH)).unwrap_or_default().to_owned();
-    let refused = has_invalid_fields(flash);
+fn activation_form(is_next: bool, is_visitor: bool) -> AnyView {
     let open = is_next || is_visitor;
     let kind = if is_next { Kind::Filled } else { Kind::Outlined };
 
     view! {
         <Disclosure summary=t!("api-keys-activate") open>
-            <PostForm once=true action=Activate::PATH>
+            <PostForm action=Activate::PATH>
                 <TextField
                     label=t!("api-keys-key-from-email")
-                    name=field!(Activate.key)
-                    value
+                    field=field!(Activate.key)
                     autocomplete="off"
-                    refused
                     autofocus=is_next
                     mono=true
                 >

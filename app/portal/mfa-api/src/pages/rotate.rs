@@ -16,7 +16,7 @@ pub fn routes() -> Router<MfaApi> {
 }
 
 async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult {
-    let mut flash = visitor.flash(PAGE).await?;
+    let mut old_key = String::new();
 
     // Prefill the field for the old API key. The query parameter `id` holds the key's internal ID instead of the key
     // itself, because API keys must not appear in URLs.
@@ -24,11 +24,14 @@ async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult 
         let state = visitor.state().await?;
         let found = async { mfa_api.ownership.find_owned(&mfa_api.owner(&state).await?, &id).await };
         if let Some(api_key) = none_if_refused(found.await)? {
-            flash = FlashMessage::default().with(field!(Rotate.old_key), api_key.key.to_string());
+            old_key = api_key.key.to_string();
+            // An earlier attempt may have been about another key.
+            FlashMessage::default().show();
         }
     }
 
-    Ok(Reply::page(t!("api-keys-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
+    let flash = visitor.flash(PAGE).await?;
+    Ok(Reply::page(t!("api-keys-rotate-title"), SCRIPTS, view! { <RotatePage old_key flash now=site().now() /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "api-keys/rotate", protocol = HtmlForm<MfaApi>)]
@@ -43,7 +46,7 @@ async fn rotate(old_key: Text, old_secret: SecretText, new_key: Text, new_secret
 }
 
 #[component]
-pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
+pub fn RotatePage(#[prop(optional)] old_key: String, flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = match flash.outcome() {
         Some(Outcome::SubmitAgain) => Some(NoteView::done(message!("api-keys-rotate-confirmed"))),
         _ => refusal_note(&flash, CredentialFields::Pairs, now),
@@ -57,9 +60,9 @@ pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
             <Note note />
             <Card>
                 <p class="panel">{t!("api-keys-rotate-first")}</p>
-                <PostForm once=true action=Rotate::PATH class="stack">
-                    {credential_inputs(old, [t!("api-keys-old-key"), t!("api-keys-old-secret")], &flash)}
-                    {credential_inputs(new, [t!("api-keys-new-key"), t!("api-keys-new-secret-field")], &flash)}
+                <PostForm action=Rotate::PATH class="stack">
+                    {credential_inputs(old, [t!("api-keys-old-key"), t!("api-keys-old-secret")], old_key)}
+                    {credential_inputs(new, [t!("api-keys-new-key"), t!("api-keys-new-secret-field")], String::new())}
                     <div class="actions">
                         <Submit label=t!("api-keys-rotate-now") />
                         <BackToKeys />

@@ -137,7 +137,7 @@ fn status_option(api_key: &ApiKeyRecord) -> AnyView {
     let (current, other) = if api_key.options.refuses_with_401 { ("401", "429") } else { ("429", "401") };
     let hidden = vec![(field!(SetStatus.id), api_key.id.to_string()), (field!(SetStatus.status), other.into())];
     let label = t!("api-keys-use-status", status = other);
-    let button = view! { <ButtonForm action=SetStatus::PATH label kind=Kind::Quiet hidden /> };
+    let button = view! { <ButtonForm repeatable=true action=SetStatus::PATH label kind=Kind::Quiet hidden /> };
 
     remark(t!("api-keys-status-of-refusals", status = current), Some(button.into_any()))
 }
@@ -148,7 +148,7 @@ fn notices(api_key: &ApiKeyRecord, account: Option<UserId>, throttled_users: usi
     let unsaved = (api_key.unsaved_secrets() > 0).then(|| {
         let hidden = vec![(field!(Activate.key), api_key.key.to_string())];
         let label = t!("api-keys-new-secret");
-        let button = view! { <ButtonForm once=true action=Activate::PATH label kind=Kind::Outlined hidden /> };
+        let button = view! { <ButtonForm action=Activate::PATH label kind=Kind::Outlined hidden /> };
         remark(t!("api-keys-unsaved-text"), Some(button.into_any()))
     });
     let throttled = (throttled_users > 0).then(|| remark(t!("api-keys-waiting", count = throttled_users), None));
@@ -162,7 +162,7 @@ fn suspension_notice(api_key: &ApiKeyRecord, account: Option<UserId>) -> AnyView
     if account.is_some_and(|account| api_key.awaits_review_by(account)) {
         let hidden = vec![(field!(Keep.id), api_key.id.to_string())];
         let label = t!("api-keys-keep");
-        let button = view! { <ButtonForm once=true action=Keep::PATH label kind=Kind::Outlined hidden /> };
+        let button = view! { <ButtonForm action=Keep::PATH label kind=Kind::Outlined hidden /> };
         return remark(t!("api-keys-suspended-review"), Some(button.into_any()));
     }
 

@@ -5,7 +5,7 @@ use postern_core::model::{
     SendLimit, SuspensionCause, Usage,
 };
 use postern_sign_in::factors::email::EmailCode;
-use postern_sign_in::factors::email::cards::{AddressForm, AddressWording, SentCodeView};
+use postern_sign_in::factors::email::cards::SentCodeView;
 use postern_web::ui::prelude::*;
 use postern_web::ui::samples::{Samples, at};
 
@@ -106,16 +106,15 @@ pub fn samples(samples: &mut Samples) {
     let no_flash = FlashMessage::default;
     let next = NextAttempt::Left(4);
     let empty = || Stage::Keys(KeyList { keys: Vec::new(), ..list() });
-    let address_stage = |flash| Stage::EnterAddress(AddressForm::new(&flash, now, &AddressWording));
     let bad_address = FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@");
     let echo =
         |refusal: MfaApiRefusal| FlashMessage::from(refusal).with("key", KEY).with("old_key", KEY).with("new_key", KEY);
     let too_many = || MfaApiRefusal::TooManyRefusals { until: in_secs(500) };
 
     for (name, flash, stage) in [
-        ("ask", no_flash(), address_stage(no_flash())),
-        ("ask-bad", no_flash(), address_stage(bad_address)),
-        ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), address_stage(no_flash())),
+        ("ask", no_flash(), Stage::EnterAddress),
+        ("ask-bad", bad_address, Stage::EnterAddress),
+        ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), Stage::EnterAddress),
         ("sent", no_flash(), Stage::EnterCode(sent_code_view(next, None))),
         ("sent-wrong", no_flash(), Stage::EnterCode(sent_code_view(next, Some(Refusal::Wrong { next, hint: None })))),
         (

@@ -77,7 +77,7 @@ pub fn SecretPage(shown: ShownSecret, origin: String, now: Timestamp) -> impl In
                     <Created origin=origin on=now />
                 </div>
                 <div class="topic-actions">
-                    <ButtonForm once=true action=ConfirmSaved::PATH label=t!("api-keys-saved") hidden />
+                    <ButtonForm action=ConfirmSaved::PATH label=t!("api-keys-saved") hidden />
                 </div>
             </Topic>
             <Topic id="calls" title=t!("api-keys-calls") text=t!("api-keys-calls", "text") link=reference_link()>

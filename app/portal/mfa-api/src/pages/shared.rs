@@ -52,7 +52,8 @@ impl Wording for CredentialFields {
 
 pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timestamp) -> Option<NoteView> {
     let wait = |title, text, until| NoteView::wait(CountdownMessage { title, text, secs: now.secs_until(until) });
-    Some(match flash.refusal_as()? {
+    let Some(refusal) = flash.refusal_as() else { return flash.note(now, &fields) };
+    Some(match refusal {
         MfaApiRefusal::InvalidCredentials if fields == CredentialFields::Pairs => {
             NoteView::refused(message!("api-keys-wrong-pairs"))
         }
@@ -91,22 +92,11 @@ pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timesta
     })
 }
 
-pub fn has_invalid_fields(flash: &FlashMessage) -> bool {
-    use MfaApiRefusal::{AlreadyActivated, InvalidCredentials, Shared, UnknownApiKey};
-    matches!(flash.refusal_as(), Some(InvalidCredentials | UnknownApiKey | AlreadyActivated | Shared(Refusal::Missing)))
-}
-
-/// Renders the fields for an API key and its secret. After a refused submission, the key is filled in again, but the
-/// secret never is.
-pub fn credential_inputs(
-    [key, secret]: [&'static str; 2],
-    [label, secret_label]: [String; 2],
-    flash: &FlashMessage,
-) -> AnyView {
-    let refused = has_invalid_fields(flash);
+/// Renders the fields for an API key, which begins as `value`, and its secret.
+pub fn credential_inputs([key, secret]: [FormField; 2], [label, secret_label]: [String; 2], value: String) -> AnyView {
     view! {
-        <TextField label name=key value=flash.echoed(key).unwrap_or_default() autocomplete="off" refused mono=true />
-        <TextField label=secret_label name=secret kind="password" autocomplete="off" refused mono=true />
+        <TextField field=key label value autocomplete="off" mono=true />
+        <TextField field=secret label=secret_label kind="password" autocomplete="off" mono=true />
     }
     .into_any()
 }

@@ -197,7 +197,7 @@ pub fn MissingPage(missing: Missing) -> impl IntoView {
             <Emblem icon=IconName::Clock />
             <Heading title lede=text />
             <ButtonLink label=t!("quorum-to-quorum") href=Page::QUORUM.path() />
-            {delete.map(|(action, label)| view! { <ButtonForm once=true action label kind=Kind::Outlined /> })}
+            {delete.map(|(action, label)| view! { <ButtonForm action label kind=Kind::Outlined /> })}
         </CardPage>
     }
 }

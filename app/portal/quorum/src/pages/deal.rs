@@ -8,7 +8,7 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{SCAN_SCRIPT, ScanButton, ScriptFailures, SiteInfo};
-use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
+use super::form::{FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
 use super::holder::VaultAccess;
 use super::shares::{Handout, SharesView};
 use crate::deal::{Deal, display_purpose, without_tabs};
@@ -40,6 +40,8 @@ pub struct DealForm {
 }
 
 impl DealForm {
+    const PATH: &str = SplitSecret::PATH;
+
     pub fn initial() -> Self {
         Self { size: "5".into(), threshold: "3".into(), ..Self::default() }
     }
@@ -101,8 +103,8 @@ pub fn DealPage(
     vault: Option<VaultAccess>,
     site: SiteInfo,
 ) -> impl IntoView {
-    let invalid = error.as_ref().and_then(|error| error.field);
-    let open = invalid == Some(Field::Recipients) || !form.ages.text().is_empty();
+    let note = error.map(FormError::show);
+    let open = field!(DealForm.ages).is_invalid() || !form.ages.text().is_empty();
     let DealForm { key, purpose, size, threshold, names, ages, .. } = form;
     let now = site.now.unix_secs();
     let preview = preview.map(|(code, secs)| {
@@ -116,60 +118,56 @@ pub fn DealPage(
     view! {
         <SingleColumn class="wide quorum">
             <Heading title=t!("quorum-task-split") />
-            <Note note=error.map(|error| error.note) />
+            <Note note />
             <section data-stage="deal" data-now=now data-most=max_size>
                 <div class="says" data-says=""></div>
-                <PostForm once=true action=SplitSecret::PATH class="split-form">
+                <PostForm action=SplitSecret::PATH class="split-form">
                     <Card>
                         <h2>{t!("quorum-deal-secret")}</h2>
                         <TextArea
                             label=t!("quorum-key")
-                            name=field!(DealForm.key)
+                            field=field!(DealForm.key)
                             value=key.text()
                             maxlength=2048
                             hint=t!("quorum-key-hint")
-                            refused=invalid == Some(Field::Secret)
                             errors="secret scheme length counter type migration issuer account algorithm digits period"
                             mono=true
                         >
                             <ScanButton />
                         </TextArea>
                         <div data-checked="">{preview}</div>
-                        <Submit label=t!("quorum-check") name=field!(DealForm.check) kind=Kind::Outlined />
+                        <Submit label=t!("quorum-check") field=field!(DealForm.check) kind=Kind::Outlined />
                         <TextField
                             label=t!("quorum-purpose")
-                            name=field!(DealForm.purpose)
+                            field=field!(DealForm.purpose)
                             value=purpose.text()
                             autocomplete="off"
                             maxlength=60
                             presence=Presence::Optional
                             hint=t!("quorum-purpose-hint")
-                            refused=invalid == Some(Field::Purpose)
                             errors="purpose"
                         />
                     </Card>
                     <Card>
                         <h2>{t!("quorum-deal-custodians")}</h2>
-                        <NumberFields size threshold max_size refused=invalid == Some(Field::Numbers) />
+                        <NumberFields size threshold max_size />
                         <TextArea
                             label=t!("quorum-names")
-                            name=field!(DealForm.names)
+                            field=field!(DealForm.names)
                             value=names.text()
                             rows=5
                             maxlength=16_000
                             hint=t!("quorum-names-hint")
-                            refused=invalid == Some(Field::Names)
                             errors="names"
                         />
                         <Disclosure summary=t!("quorum-age") open=open>
                             <TextArea
                                 label=t!("quorum-age-keys")
-                                name=field!(DealForm.ages)
+                                field=field!(DealForm.ages)
                                 value=ages.text()
                                 rows=5
                                 maxlength=30_000
                                 hint=t!("quorum-age-hint")
-                                refused=invalid == Some(Field::Recipients)
                                 mono=true
                             />
                         </Disclosure>
@@ -189,29 +187,27 @@ pub fn DealPage(
 }
 
 #[component]
-fn NumberFields(size: Text, threshold: Text, max_size: u8, refused: bool) -> impl IntoView {
+fn NumberFields(size: Text, threshold: Text, max_size: u8) -> impl IntoView {
     view! {
         <div class="numbers">
             <TextField
                 label=t!("quorum-size")
-                name=field!(DealForm.size)
+                field=field!(DealForm.size)
                 value=size.text()
                 inputmode="numeric"
                 autocomplete="off"
                 maxlength=3
                 hint=t!("quorum-size-hint", max = max_size)
-                refused=refused
                 errors="numbers too-many"
             />
             <TextField
                 label=t!("quorum-threshold")
-                name=field!(DealForm.threshold)
+                field=field!(DealForm.threshold)
                 value=threshold.text()
                 inputmode="numeric"
                 autocomplete="off"
                 maxlength=3
                 hint=t!("quorum-threshold-hint")
-                refused=refused
                 errors="numbers"
             />
         </div>

@@ -172,7 +172,7 @@ pub fn DrillPage(
     let rows = (1..).zip(custodians).map(|(index, custodian)| view! { <AnswerRow index custodian now /> });
     let rows = rows.collect_view();
     let delete = if may_delete {
-        view! { <ButtonForm once=true action=paths::delete_drill(id) label=t!("quorum-delete-drill", "confirm") kind=Kind::Danger /> }.into_any()
+        view! { <ButtonForm action=paths::delete_drill(id) label=t!("quorum-delete-drill", "confirm") kind=Kind::Danger /> }.into_any()
     } else {
         view! { <p class="quiet">{t!("quorum-delete-drill", "answer-first")}</p> }.into_any()
     };
@@ -198,7 +198,7 @@ pub fn DrillPage(
             </section>
             <InviteLink link kind=Kind::Outlined />
             <div class="actions">
-                <ButtonForm once=true action=path(id) label=t!("quorum-restart-drill") kind=Kind::Outlined />
+                <ButtonForm action=path(id) label=t!("quorum-restart-drill") kind=Kind::Outlined />
                 <p class="footnote">{t!("quorum-restart-drill-text")}</p>
             </div>
             <Disclosure summary=t!("quorum-delete-drill")>
@@ -232,9 +232,9 @@ fn AnswerForm(
     view! {
         <div data-drill=id.to_string() data-challenge=challenge hidden=true>
             <form method="dialog" class="stack">
-                <ShareControls labels share=SecretText::default() refused=false vault prefix />
+                <ShareControls labels share=SecretText::default() vault prefix />
             </form>
-            <PostForm once=true action={action::<AnswerDrill>(id)}>
+            <PostForm action={action::<AnswerDrill>(id)}>
                 <input type="hidden" name=field!(AnswerDrill.public_key) />
                 <input type="hidden" name=field!(AnswerDrill.signature) />
                 <input type="hidden" name=field!(AnswerDrill.share_set) />

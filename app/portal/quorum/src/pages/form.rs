@@ -66,6 +66,22 @@ pub enum Field {
     Link,
 }
 
+impl Field {
+    /// Returns the names that this part's fields have in the forms.
+    const fn names(self) -> &'static [&'static str] {
+        match self {
+            Self::Secret => &["key"],
+            Self::Numbers => &["size", "threshold"],
+            Self::Purpose => &["purpose"],
+            Self::Names => &["names"],
+            Self::Recipients => &["ages"],
+            Self::Reason => &["why"],
+            Self::Share => &["share"],
+            Self::Link => &["link"],
+        }
+    }
+}
+
 /// Why a form was rejected, and which field to correct.
 pub struct FormError {
     pub note: NoteView,
@@ -140,6 +156,12 @@ impl FormError {
         };
 
         Self::invalid(message, field)
+    }
+
+    /// Returns the banner, and marks the fields that the error is about on the page that is being rendered.
+    pub fn show(self) -> NoteView {
+        FlashMessage::blaming(self.field.map_or(&[], Field::names)).show();
+        self.note
     }
 
     pub fn invalid_purpose() -> Self {

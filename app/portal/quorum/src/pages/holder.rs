@@ -111,7 +111,6 @@ pub fn ShareControls(
     labels: SendLabels,
     /// The initial text of the share field.
     share: SecretText,
-    refused: bool,
     vault: Option<VaultAccess>,
     /// If set, the script takes a share from the vault only if it has this [`Group::hash`](crate::share::Group::hash).
     #[prop(optional)]
@@ -148,7 +147,7 @@ pub fn ShareControls(
     view! {
         <section data-stage="field" class="stack">
             <div class="says" data-says=""></div>
-            <TextArea label=t!("quorum-your-share") name="share" value=share.text() hint=t!("quorum-your-share-hint") refused errors="empty encrypted share" mono=true>
+            <TextArea label=t!("quorum-your-share") field="share" value=share.text() hint=t!("quorum-your-share-hint") errors="empty encrypted share" mono=true>
                 <ScanButton />
             </TextArea>
             {children.map(|children| children())}

@@ -54,7 +54,7 @@ pub fn HomePage(requests: Vec<(QuorumId, Progress)>, error: Option<FormError>) -
                 <Heading title=t!("quorum-heading") lede=t!("quorum-intro") />
                 <div>
                     <ButtonLink label=t!("quorum-task-split") href=paths::SPLIT.path() />
-                    <ButtonForm once=true action=TrySample::PATH label=t!("quorum-sample") kind=Kind::Quiet />
+                    <ButtonForm action=TrySample::PATH label=t!("quorum-sample") kind=Kind::Quiet />
                 </div>
             </div>
             <Note note=error.map(|error| error.note) />

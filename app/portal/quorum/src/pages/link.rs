@@ -44,19 +44,18 @@ fn reply(error: Option<FormError>) -> Reply {
 
 #[component]
 pub fn LinkPage(error: Option<FormError>) -> impl IntoView {
-    let refused = error.is_some();
+    let note = error.map(FormError::show);
     view! {
         <CardPage class="quorum-card">
             <Heading title=t!("quorum-task-approve") lede=t!("quorum-link-intro") />
-            <Note note=error.map(|error| error.note) />
-            <PostForm once=true action=OpenRequest::PATH class="stack">
+            <Note note />
+            <PostForm action=OpenRequest::PATH class="stack">
                 <TextField
                     label=t!("quorum-request-link")
-                    name=field!(OpenRequest.link)
+                    field=field!(OpenRequest.link)
                     kind="url"
                     autocomplete="off"
                     maxlength=2048
-                    refused
                 />
                 <Submit label=t!("quorum-open") />
             </PostForm>

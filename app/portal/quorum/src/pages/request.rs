@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 use serde::{Deserialize, Serialize};
 
 use super::components::{CardWithRemarks, SCAN_SCRIPT};
-use super::form::{Field, FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
+use super::form::{FormError, client_network, current_participant, parse_lines, parse_names, parse_number};
 use super::holder::{Holder, SEND_SCRIPT, SendLabels, ShareControls, ShareSwitches, VaultAccess, share_to_redisplay};
 use super::people::shown_address;
 use super::session::redirect_to_new_session;
@@ -48,6 +48,8 @@ pub struct RequestForm {
 }
 
 impl RequestForm {
+    const PATH: &str = "/quorum/{request}";
+
     pub fn initial(duration_secs: &str) -> Self {
         Self { lifetime: duration_secs.into(), threshold: "3".into(), ..Self::default() }
     }
@@ -110,15 +112,15 @@ async fn redeal_reply(form: RequestForm, error: Option<FormError>) -> UiResult {
 
 #[component]
 pub fn CodeRequestPage(form: RequestForm, holder: Holder, error: Option<FormError>) -> impl IntoView {
-    let invalid = error.as_ref().and_then(|error| error.field);
+    let note = error.map(FormError::show);
     let vault = holder.vault;
     view! {
         <CardWithRemarks remarks=remarks(&holder)>
             <Heading title=t!("quorum-task-ask") lede=t!("quorum-ask-intro") />
-            <Note note=error.map(|error| error.note) />
+            <Note note />
             <WhoIsAsking holder />
-            <PostForm once=true action=RequestCodes::PATH class="stack">
-                <SessionFields form invalid vault />
+            <PostForm action=RequestCodes::PATH class="stack">
+                <SessionFields form vault />
             </PostForm>
         </CardWithRemarks>
     }
@@ -126,45 +128,42 @@ pub fn CodeRequestPage(form: RequestForm, holder: Holder, error: Option<FormErro
 
 #[component]
 pub fn RedealPage(form: RequestForm, holder: Holder, error: Option<FormError>) -> impl IntoView {
-    let invalid = error.as_ref().and_then(|error| error.field);
+    let note = error.map(FormError::show);
     let vault = holder.vault;
     view! {
         <CardWithRemarks remarks=remarks(&holder)>
             <Heading title=t!("quorum-task-replace") lede=t!("quorum-redeal-intro") />
-            <Note note=error.map(|error| error.note) />
+            <Note note />
             <p class="panel">{t!("quorum-old-shares")}</p>
-            <NewKeySteps open=invalid == Some(Field::Recipients) />
+            <NewKeySteps open=field!(RequestForm.ages).is_invalid() />
             <WhoIsAsking holder />
-            <PostForm once=true action=RequestRedeal::PATH class="stack">
+            <PostForm action=RequestRedeal::PATH class="stack">
                 <TextArea
                     label=t!("quorum-new-names")
-                    name=field!(RequestForm.names)
+                    field=field!(RequestForm.names)
                     value=form.names.text()
                     rows=3
                     maxlength=16_000
-                    refused=invalid == Some(Field::Names)
                 />
                 <TextArea
                     label=t!("quorum-new-keys")
-                    name=field!(RequestForm.ages)
+                    field=field!(RequestForm.ages)
                     value=form.ages.text()
                     rows=3
                     maxlength=30_000
                     hint=t!("quorum-new-keys-hint")
-                    refused=invalid == Some(Field::Recipients)
                     mono=true
                 />
                 <TextField
                     label=t!("quorum-threshold")
-                    name=field!(RequestForm.threshold)
+                    field=field!(RequestForm.threshold)
                     value=form.threshold.text()
                     inputmode="numeric"
                     autocomplete="off"
                     maxlength=3
                     hint=t!("quorum-threshold-hint")
-                    refused=invalid == Some(Field::Numbers)
                 />
-                <SessionFields form invalid vault />
+                <SessionFields form vault />
             </PostForm>
         </CardWithRemarks>
     }
@@ -214,9 +213,8 @@ fn NewKeySteps(open: bool) -> impl IntoView {
 
 /// Renders the fields that both kinds of request have (reason, duration and share), and the submit button.
 #[component]
-fn SessionFields(form: RequestForm, invalid: Option<Field>, vault: Option<VaultAccess>) -> impl IntoView {
+fn SessionFields(form: RequestForm, vault: Option<VaultAccess>) -> impl IntoView {
     let RequestForm { share, from_vault, why: reason, lifetime: duration, .. } = form;
-    let refused = invalid == Some(Field::Share) && from_vault.is_none();
     let share = share_to_redisplay(share, from_vault.as_deref());
     let labels = SendLabels {
         from_field: t!("quorum-ask"),
@@ -229,30 +227,19 @@ fn SessionFields(form: RequestForm, invalid: Option<Field>, vault: Option<VaultA
         ("14400", t!("quorum-duration-4-hours")),
         ("86400", t!("quorum-duration-24-hours")),
     ];
-    let choices = durations.map(|(ttl_secs, label)| {
-        view! {
-            <label class="choice">
-                <input type="radio" name=field!(RequestForm.lifetime) value=ttl_secs checked=ttl_secs == duration.text() />
-                <span>{label}</span>
-            </label>
-        }
-    });
+    let options = durations.map(|(ttl_secs, label)| (ttl_secs.to_owned(), label)).into();
 
     view! {
         <TextField
             label=t!("quorum-reason-field")
-            name=field!(RequestForm.why)
+            field=field!(RequestForm.why)
             value=reason.text()
             autocomplete="off"
             maxlength=200
             presence=Presence::Optional
             hint=t!("quorum-reason-field-hint")
-            refused=invalid == Some(Field::Reason)
         />
-        <fieldset>
-            <legend>{t!("quorum-duration")}</legend>
-            <div class="choices">{choices.collect_view()}</div>
-        </fieldset>
-        <ShareControls labels share refused vault />
+        <RadioButtons field=field!(RequestForm.lifetime) legend=t!("quorum-duration") options chosen=duration.text() />
+        <ShareControls labels share vault />
     }
 }

@@ -216,8 +216,8 @@ fn RemovalBox(id: QuorumId) -> impl IntoView {
         <section class="handout-box" aria-labelledby="remove-title">
             <h2 id="remove-title">{t!("quorum-remove")}</h2>
             <p class="quiet">{t!("quorum-remove", "text")}</p>
-            <PostForm once=true action=paths::remove_new_share(id) class="stack">
-                <TextArea label=t!("quorum-remove", "field") name="share" mono=true />
+            <PostForm action=paths::remove_new_share(id) class="stack">
+                <TextArea label=t!("quorum-remove", "field") field="share" mono=true />
                 <Submit label=t!("quorum-remove", "button") kind=Kind::Outlined />
             </PostForm>
         </section>
@@ -231,7 +231,7 @@ fn DrillOffer(purpose: String, prefix: String, threshold: String, custodians: St
     // Forms usually carry a short-lived token that prevents double submission. This form has none, because printing the
     // shares can take longer than the token lasts, and the page cannot be reloaded to get a new token.
     view! {
-        <PostForm new_tab=true action=CreateDrill::PATH class="hint">
+        <PostForm repeatable=true new_tab=true action=CreateDrill::PATH class="hint">
             <input type="hidden" name=field!(CreateDrill.prefix) value=prefix />
             <input type="hidden" name=field!(CreateDrill.purpose) value=purpose />
             <input type="hidden" name=field!(CreateDrill.threshold) value=threshold />

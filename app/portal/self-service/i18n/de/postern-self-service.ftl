@@ -129,8 +129,6 @@ step-up-action-approve-key = Passkey freigeben
 step-up-action-release-address = Adresse freigeben
 step-up-action-delete-account = Konto löschen
 step-up-action-remove-app-password = App-Passwort entfernen
-step-up-expired = Ihre Anfrage ist abgelaufen.
-    .text = Ihre Identität ist bestätigt, aber die begonnene Änderung ist abgelaufen. Beginnen Sie noch einmal, falls Sie sie nicht schon in einem anderen Tab abgeschlossen haben.
 step-up-confirmed = Identität bestätigt.
     .text = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
 

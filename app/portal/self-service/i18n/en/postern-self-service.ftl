@@ -129,8 +129,6 @@ step-up-action-approve-key = Approve passkey
 step-up-action-release-address = Release address
 step-up-action-delete-account = Delete account
 step-up-action-remove-app-password = Remove app password
-step-up-expired = Your request has expired.
-    .text = You have confirmed it’s you, but the change that you started has expired. Start it again, unless you have already finished it in another tab.
 step-up-confirmed = Identity confirmed.
     .text = You will not be asked again for 10 minutes. You can now finish what you started.
 

@@ -129,8 +129,6 @@ step-up-action-approve-key = Approuver la clé d’accès
 step-up-action-release-address = Libérer l’adresse
 step-up-action-delete-account = Supprimer le compte
 step-up-action-remove-app-password = Supprimer le mot de passe d’application
-step-up-expired = Votre demande a expiré.
-    .text = Votre identité est confirmée, mais la modification commencée a expiré. Recommencez, sauf si vous l’avez déjà terminée dans un autre onglet.
 step-up-confirmed = Identité confirmée.
     .text = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
 

@@ -2,7 +2,6 @@
 //! different `Reason`.
 
 use postern_core::assurance;
-use postern_core::assurance::OwnerAction;
 use postern_core::factor::passkey::{self, RegistrationResponse};
 use postern_core::factor::{Factor, totp};
 use postern_core::model::FactorLevel;
@@ -168,8 +167,10 @@ async fn create_passkey(answer: SecretText) -> UiResult {
     let accounts = CreatePasskey::state();
 
     let state = &me.state;
-    // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
-    accounts.identity.policy.authorize(OwnerAction::AddFactor, &me.account, state.user(), state.now)?;
+    // When a step-up is needed, the client script submits an empty response.
+    if answer.optional().is_none() {
+        accounts.identity.policy.authorize_enrolment(&me.account, state.user(), state.now)?;
+    }
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = accounts.passkeys.finish_registration(&me.account, &answer, None).await?;
     after_setup(&me, &accounts.recovery_codes, key.id).await
@@ -264,7 +265,8 @@ impl AddFactorCard {
         let kind = Kind::Quiet;
         let label = match self.reason {
             Reason::Required | Reason::Recovery | Reason::Application(_) => {
-                return view! { <ButtonForm action=SIGN_OUT label=t!("layout-sign-out") kind /> }.into_any();
+                return view! { <ButtonForm repeatable=true action=SIGN_OUT label=t!("layout-sign-out") kind /> }
+                    .into_any();
             }
             Reason::Choice if self.has_second_factor => t!("add-factor-cancel"),
             Reason::Choice | Reason::Offer | Reason::UpcomingLevel(..) | Reason::AnotherDevice => {
@@ -309,8 +311,8 @@ fn begin_button(module: &dyn FactorModule, kind: Kind) -> Option<AnyView> {
     let label = module.label().set_up;
     let icon = module.icon();
     Some(match module.add_action() {
-        Some(action) if kind == Kind::Quiet => view! { <ButtonForm action label kind /> }.into_any(),
-        Some(action) => view! { <ButtonForm action label kind icon /> }.into_any(),
+        Some(action) if kind == Kind::Quiet => view! { <ButtonForm repeatable=true action label kind /> }.into_any(),
+        Some(action) => view! { <ButtonForm repeatable=true action label kind icon /> }.into_any(),
         None => {
             let href = module.page()?.path();
             view! { <ButtonLink label href kind /> }.into_any()

@@ -3,7 +3,7 @@
 use postern_core::factor::email_code::Purpose;
 use postern_identity::email::CodeForm;
 use postern_sign_in::factors::email::EmailCode;
-use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
+use postern_sign_in::factors::email::cards::{AddressCard, CodeEntryCard, SentCodeView};
 use postern_web::ui::prelude::*;
 
 use super::flash::{AccountOutcome, redirect_if_factor_missing};
@@ -78,7 +78,7 @@ pub(super) fn ChangeAddressPage(
     flash: FlashMessage,
     now: Timestamp,
 ) -> impl IntoView {
-    let content = if let Some(code) = pending.filter(|_| flash.echoed(field!(SendCode.address)).is_none()) {
+    let content = if let Some(code) = pending.filter(|_| field!(SendCode.address).submitted().is_none()) {
         let sent = SentCodeView::new(&code, &flash, now);
         let heading = sent.heading(Some(CancelCode::PATH));
         view! {
@@ -88,11 +88,11 @@ pub(super) fn ChangeAddressPage(
         }
         .into_any()
     } else {
-        let form = AddressForm::new(&flash, now, &NewAddressWording);
+        let note = flash.note(now, &NewAddressWording);
         view! {
             <Heading title=t!("change-address-heading") lede=t!("change-address-intro", current = current) />
-            <Note note=form.note.clone() />
-            <AddressCard send=SendCode::PATH form label=t!("change-address-address") hint=address_hint() />
+            <Note note />
+            <AddressCard send=SendCode::PATH label=t!("change-address-address") hint=address_hint() />
         }
         .into_any()
     };

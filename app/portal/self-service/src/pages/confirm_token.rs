@@ -7,6 +7,7 @@ use postern_sign_in::factors::recovery::after_setup;
 use postern_sign_in::hooks::hooks;
 use postern_web::ui::path::id_query;
 use postern_web::ui::prelude::*;
+use postern_web::ui::{PendingStepUp, RefusedForm};
 
 use crate::AccountPages;
 use crate::Accounts;
@@ -18,7 +19,7 @@ const PAGE: Page = paths::CONFIRM_TOKEN;
 pub fn routes() -> Router<AccountPages> {
     Router::new()
         .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
-        .merge(form::<Confirm>(PAGE).summary(summarize))
+        .merge(form::<Confirm>(PAGE).query(|form| id_query(form.serial.text())).summary(summarize))
 }
 
 /// Returns the URL of the page that confirms the token with this serial number.
@@ -29,18 +30,23 @@ pub fn confirmation_url(serial: &str) -> String {
 async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
     let inventory = HardwareTokens::new(&accounts.identity);
     let state = &me.state;
-    let flash = me.flash(PAGE).await?;
-    let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
+    let wanted = query("id");
     let tokens = HardwareTokens::unconfirmed(state.user());
     let Some(token) = tokens.min_by_key(|token| Some(&token.serial) != wanted.as_ref()) else {
         return Ok(Reply::redirect(next_page()));
     };
+    // The codes would not outlast a step-up, so ask for it before they are typed.
+    let allowed = accounts.identity.policy.authorize_enrolment(&me.account, state.user(), state.now);
+    if let Err(Refusal::StepUp { with }) = allowed {
+        let form = RefusedForm::for_page(PAGE, &id_query(&token.serial)).with_summary(|| summary(&token.serial));
+        return Ok(PendingStepUp::begin(&me, form, with).await?);
+    }
 
     let demo_codes = match load_in_demo(&me, &inventory, &token.serial).await? {
         Some(stored) => simulated_codes(&stored.merge(&token.last_state).map_err(InternalError::from)?),
         None => None,
     };
-    let page = view! { <ConfirmTokenPage serial=token.serial.clone() demo_codes flash now=state.now /> };
+    let page = view! { <ConfirmTokenPage serial=token.serial.clone() demo_codes /> };
     Ok(Reply::page(t!("hardware-token-heading"), &["countdown.js"], page))
 }
 
@@ -79,39 +85,33 @@ async fn confirm(serial: Text, code: SecretText, next_code: SecretText) -> UiRes
 }
 
 async fn summarize(_: SignedIn, form: Confirm) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::new(t!("hardware-token-set-up", serial = form.serial.text())))
+    Ok(summary(form.serial.text()))
+}
+
+fn summary(serial: &str) -> ActionSummary {
+    ActionSummary::new(t!("hardware-token-set-up", serial = serial))
 }
 
 #[component]
-pub(super) fn ConfirmTokenPage(
-    serial: String,
-    demo_codes: Option<[String; 2]>,
-    flash: FlashMessage,
-    now: Timestamp,
-) -> impl IntoView {
-    let note = flash.note(now, &TokenWording);
-    let refused = flash.is_input_error();
+pub(super) fn ConfirmTokenPage(serial: String, demo_codes: Option<[String; 2]>) -> impl IntoView {
     let lede = t!("hardware-token-intro", serial = &serial);
     let panel = demo_codes.map(|codes| with_demo_panel((), Some(demo_panel(serial.clone(), codes))));
 
     view! {
-        <CardPage>
-            <Emblem icon=IconName::Token />
-            <Heading title=t!("hardware-token-heading") lede />
-            <Note note />
+        <FormPage icon=IconName::Token title=t!("hardware-token-heading") lede wording=&TokenWording>
             <Card>
                 {panel}
-                <PostForm once=true validated_by=ValidatedBy::Browser action=Confirm::PATH class="stack">
+                <PostForm validated_by=ValidatedBy::Browser action=Confirm::PATH class="stack">
                     <input type="hidden" name=field!(Confirm.serial) value=serial />
-                    <CodeField label=t!("hardware-token-first-code") refused autofocus=true />
-                    <CodeField label=t!("hardware-token-next-code") id="next-code" name=field!(Confirm.next_code) refused />
+                    <CodeField label=t!("hardware-token-first-code") field=field!(Confirm.code) autofocus=true />
+                    <CodeField label=t!("hardware-token-next-code") id="next-code" field=field!(Confirm.next_code) />
                     <div class="actions">
                         <Submit label=t!("hardware-token-confirm") />
                         <ButtonLink label=t!("add-factor-other") href=Page::ADD_FACTOR.path() kind=Kind::Quiet />
                     </div>
                 </PostForm>
             </Card>
-        </CardPage>
+        </FormPage>
     }
 }
 
@@ -124,7 +124,7 @@ fn demo_panel(serial: String, codes: [String; 2]) -> AnyView {
     view! {
         <DemoPanel title=t!("hardware-token-demo")>
             {digits}
-            <ButtonForm once=true action=Confirm::PATH label=t!("hardware-token-demo", "use") kind=Kind::Outlined hidden />
+            <ButtonForm action=Confirm::PATH label=t!("hardware-token-demo", "use") kind=Kind::Outlined hidden />
         </DemoPanel>
     }
     .into_any()

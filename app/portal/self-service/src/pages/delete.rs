@@ -18,9 +18,8 @@ pub fn routes() -> Router<AccountPages> {
 async fn load_page(me: SignedIn) -> UiResult {
     let state = &me.state;
     let address = state.account_address()?.to_string();
-    let flash = me.flash(PAGE).await?;
     let warnings: Vec<_> = state.enrolled().chain(state.suspended()).filter_map(vault_warning).collect();
-    let page = view! { <DeletePage address is_reserved=state.has_second_factor() warnings flash now=state.now /> };
+    let page = view! { <DeletePage address is_reserved=state.has_second_factor() warnings /> };
     Ok(Reply::page(t!("account-delete"), &[], page))
 }
 
@@ -48,16 +47,7 @@ async fn summarize(_: SignedIn, form: Delete) -> UiResult<ActionSummary> {
 /// The page that asks the owner to confirm deleting their account. If `is_reserved` is set, nobody can sign up with the
 /// email address afterwards, unless the owner chooses to release it.
 #[component]
-pub(super) fn DeletePage(
-    address: String,
-    is_reserved: bool,
-    warnings: Vec<Message>,
-    flash: FlashMessage,
-    now: Timestamp,
-) -> impl IntoView {
-    let note = flash.note(now, &DeleteWording);
-    let entered_address = flash.echoed(field!(Delete.address)).unwrap_or_default().to_owned();
-
+pub(super) fn DeletePage(address: String, is_reserved: bool, warnings: Vec<Message>) -> impl IntoView {
     let deleted_items = [
         t!("delete-account-deletes-factors"),
         t!("delete-account-deletes-program-access"),
@@ -70,43 +60,36 @@ pub(super) fn DeletePage(
 
     let release = is_reserved.then(|| {
         view! {
-            <label class="tick">
-                <input type="checkbox" name=field!(Delete.release) value="yes" />
+            <Tick field=field!(Delete.release)>
                 <span class="tick-words">
                     <span>{t!("recovery-release-own")}</span>
                     <span class="quiet small">{t!("recovery-release-text")}</span>
                 </span>
-            </label>
+            </Tick>
         }
     });
-    let refused = note.is_some();
 
     view! {
-        <CardPage>
-            <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
-            <Note note />
+        <FormPage title=t!("delete-account-heading") lede=t!("delete-account-intro") wording=&DeleteWording>
             {warning_notes(warnings)}
             <Card>
                 <h2>{t!("delete-account-deleted-data-title")}</h2>
                 <ul class="points">{deleted_items}</ul>
-                <ButtonForm action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
-                <PostForm once=true action=Delete::PATH class="aside">
+                <ButtonForm repeatable=true action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
+                <PostForm action=Delete::PATH class="aside">
                     {release}
                     <TextField
                         label=t!("delete-account-type-address", address = &address)
-                        name=field!(Delete.address)
-                        value=entered_address
+                        field=field!(Delete.address)
                         autocomplete="off"
                         inputmode="email"
-                        refused=refused
-                        autofocus=refused
                     >
                         <Submit label=t!("account-delete") kind=Kind::Danger />
                     </TextField>
                 </PostForm>
             </Card>
             <p class="footnote"><a href=Page::PROFILE.path()>{t!("delete-account-back")}</a></p>
-        </CardPage>
+        </FormPage>
     }
 }
 

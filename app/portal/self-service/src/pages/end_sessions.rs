@@ -48,7 +48,7 @@ pub(super) fn EndSessionsPage(others: usize, #[prop(optional)] has_admin_tokens:
                 <p>{t!("end-sessions-forgets")}</p>
                 {has_admin_tokens.then(|| view! { <p><strong>{t!("end-sessions-admin-tokens")}</strong></p> })}
                 <div class="actions">
-                    <ButtonForm once=true action=EndOthers::PATH label=t!("end-sessions-end") />
+                    <ButtonForm action=EndOthers::PATH label=t!("end-sessions-end") />
                     <ButtonLink label=t!("end-sessions-back") href=Page::SECURITY.path() kind=Kind::Quiet />
                 </div>
             </Card>

@@ -2,9 +2,9 @@
 
 use postern_core::engine::UseCaseError;
 use postern_identity::i18n::time;
-use postern_web::ui::ReturnAddress;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
+use postern_web::ui::{FlashRefusal, ReturnAddress};
 use serde::{Deserialize, Serialize};
 
 /// The result of a form on the account pages, which the next page shows as a flash message. Forms outside the account
@@ -18,9 +18,6 @@ pub(super) enum AccountOutcome {
     /// A passkey was verified in order to show its approval code. This holds the passkey's ID and name, because the
     /// person may have used another passkey than the one they selected.
     KeyVerified(FactorId, String),
-    /// The approval code that was entered does not belong to any passkey that is waiting for approval.
-    #[serde(rename = "UnknownFingerprint")]
-    UnknownApprovalCode,
     SessionEnded,
     OtherSessionsEnded,
     TrustRevoked,
@@ -36,13 +33,11 @@ impl AccountOutcome {
             Self::NameChanged | Self::AddressChanged(_) | Self::AddressReleased => Page::PROFILE,
             _ => starting_page(),
         };
-        let is_error = matches!(self, Self::UnknownApprovalCode);
-        Reply::flash(if is_error { FlashMessage::custom_error(&self) } else { FlashMessage::custom(&self) }, page)
+        Reply::flash(FlashMessage::custom(&self), page)
     }
 
     fn note(self) -> NoteView {
         NoteView::done(match self {
-            Self::UnknownApprovalCode => return NoteView::refused(message!("recovery-unknown-approval-code")),
             Self::NameChanged => message!("account-name-changed"),
             Self::FactorRenamed => Message::title_only(t!("account-renamed")),
             Self::FactorRemoved(name) => Message::title_only(t!("account-factor-removed", name = name)),
@@ -57,6 +52,30 @@ impl AccountOutcome {
             }
             Self::AddressReleased => Message::title_only(t!("recovery-address-released")),
         })
+    }
+}
+
+/// The errors of the forms on the account pages.
+#[derive(Serialize, Deserialize)]
+pub(super) enum AccountRefusal {
+    Shared(Refusal),
+    /// The approval code that was entered does not belong to any passkey that is waiting for approval.
+    UnknownApprovalCode,
+}
+
+impl FlashRefusal for AccountRefusal {
+    fn shared(&self) -> Option<&Refusal> {
+        if let Self::Shared(refusal) = self { Some(refusal) } else { None }
+    }
+
+    fn fields(&self) -> Vec<String> {
+        vec!["approval_code".to_owned()]
+    }
+}
+
+impl From<Refusal> for AccountRefusal {
+    fn from(refusal: Refusal) -> Self {
+        Self::Shared(refusal)
     }
 }
 
@@ -78,7 +97,10 @@ pub fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Op
         });
     }
     if flash.outcome() == Some(Outcome::FormExpired) {
-        return Some(NoteView::refused(message!("step-up-expired")));
+        return flash.note(now, &DefaultWording);
+    }
+    if let Some(AccountRefusal::UnknownApprovalCode) = flash.refusal_as() {
+        return Some(NoteView::refused(message!("recovery-unknown-approval-code")));
     }
 
     Some(NoteView::done(match flash.outcome() {

@@ -188,7 +188,7 @@ fn nudge(suggestion: Suggestion) -> AnyView {
     let link = |label: String, page: Page| view! { <ButtonLink label href=page.path() /> }.into_any();
     let dismiss = || {
         let label = t!("passkey-offer-skip");
-        view! { <ButtonForm once=true action=DismissSuggestion::PATH label kind=Kind::Quiet /> }
+        view! { <ButtonForm action=DismissSuggestion::PATH label kind=Kind::Quiet /> }
     };
 
     let (icon, title, text, actions) = match suggestion {
@@ -212,7 +212,7 @@ fn nudge(suggestion: Suggestion) -> AnyView {
         Suggestion::GetRecoveryCodes { left } => {
             let text = if left == 0 { t!("suggest-codes", "text") } else { t!("suggest-codes", "few") };
             let label = t!("suggest-codes", "action");
-            let action = view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label /> };
+            let action = view! { <ButtonForm action=NEW_RECOVERY_CODES label /> };
             (IconName::FileText, t!("suggest-codes"), text.into_any(), action.into_any())
         }
         Suggestion::ConfirmAddress { address } => {

@@ -101,7 +101,7 @@ pub(super) fn InvitationPage(
             <Heading title lede />
             {(!applications.is_empty()).then(|| view! { <Applications names=applications /> })}
             {switch}
-            <ButtonForm once=true action=AcceptInvitation::PATH label=t!("invitation-accept") hidden />
+            <ButtonForm action=AcceptInvitation::PATH label=t!("invitation-accept") hidden />
             <p class="footnote">
                 {t!("invitation-valid-until", time = time::day_and_time(expires_at))}
                 <br />

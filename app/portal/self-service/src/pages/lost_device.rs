@@ -11,7 +11,7 @@ use postern_core::model::FactorLevel;
 use postern_identity::Device;
 use postern_identity::i18n::support_contact;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
+use postern_web::ui::{Destination, PendingStepUp, RefusedForm, ReturnAddress};
 
 use super::flash::flash_note;
 use super::method::{Authenticator, Method};
@@ -51,9 +51,7 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
     let account = state.require_account()?;
     let kinds = assurance::kinds_with_level(state.user(), FactorLevel::Code);
     if let Some(kind) = query("with").and_then(|chosen| kinds.into_iter().find(|kind| kind.as_str() == chosen)) {
-        let form = RefusedForm::for_page(PAGE, Vec::new());
-        let step_up = Refusal::StepUp { with: vec![kind] };
-        return Ok(handle_refusal(&me, form, step_up.into()).await?);
+        return Ok(PendingStepUp::begin(&me, RefusedForm::for_page(PAGE, ""), vec![kind]).await?);
     }
 
     let mut devices = accounts.devices(state).await?;

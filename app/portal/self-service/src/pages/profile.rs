@@ -89,11 +89,10 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
     let Profile { address, user_name, display_name, created_at, may_change_address, may_delete, directory, flash } =
         profile;
     let note = flash_note(&flash, 0, now);
-    let refused_name = flash.refusal().and(flash.echoed(field!(SetName.display_name))).map(str::to_owned);
 
     let name = match display_name {
         Some(name) if directory.as_ref().is_some_and(|directory| directory.sets_name) => synced_name(name),
-        current => name_form(current, refused_name),
+        current => name_form(current.unwrap_or_default()),
     };
     let address_facts = vec![t!("profile-user-name", name = user_name).into_any()];
 
@@ -133,7 +132,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
                     <li class="item">
                         <ItemLabel icon=IconName::FileText name=t!("profile-export") facts=vec![t!("account-data-text").into_any()] />
                         <div class="item-actions">
-                            <ButtonForm action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
+                            <ButtonForm repeatable=true action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
                         </div>
                     </li>
                     <li class="item"><ItemLabel icon=IconName::Lock name=t!("profile-account") facts=account_facts />{delete}</li>
@@ -143,13 +142,11 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
     }
 }
 
-fn name_form(current: Option<String>, refused_value: Option<String>) -> AnyView {
-    let refused = refused_value.is_some();
-    let name = field!(SetName.display_name);
-    let value = refused_value.or(current).unwrap_or_default();
+fn name_form(value: String) -> AnyView {
+    let field = field!(SetName.display_name);
     view! {
-        <PostForm once=true action=SetName::PATH class="topic-form">
-            <TextField label=t!("account-your-name") name value autocomplete="name" maxlength=64 presence=Presence::Optional refused autofocus=refused>
+        <PostForm action=SetName::PATH class="topic-form">
+            <TextField label=t!("account-your-name") field value autocomplete="name" maxlength=64 presence=Presence::Optional>
                 <Submit label=t!("account-update-name") kind=Kind::Outlined />
             </TextField>
         </PostForm>
@@ -171,7 +168,7 @@ fn proposed_address(address: String) -> AnyView {
     view! {
         <div class="item">
             <ItemLabel icon=IconName::Mail name=address facts />
-            <div class="item-actions"><ButtonForm once=true action=SendCode::PATH label hidden /></div>
+            <div class="item-actions"><ButtonForm action=SendCode::PATH label hidden /></div>
         </div>
     }
     .into_any()

@@ -16,12 +16,8 @@ pub fn routes() -> Router<AccountPages> {
         .merge(form::<ReleaseAddress>(PAGE).summary(summarize_release_address))
 }
 
-async fn load_page(Enrolled(me): Enrolled) -> UiResult {
-    let state = &me.state;
-    let flash = me.flash(PAGE).await?;
-
-    let page = view! { <ReleaseAddressPage flash now=state.now /> };
-    Ok(Reply::page(t!("recovery-release-former"), &["countdown.js"], page))
+async fn load_page(_: Enrolled) -> UiResult {
+    Ok(Reply::page(t!("recovery-release-former"), &["countdown.js"], view! { <ReleaseAddressPage /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm<Accounts>)]
@@ -38,25 +34,19 @@ async fn summarize_release_address(_: SignedIn, form: ReleaseAddress) -> UiResul
 }
 
 #[component]
-pub(super) fn ReleaseAddressPage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
-    let note = flash.note(now, &DefaultWording);
-    let refused = note.is_some();
-    let name = field!(ReleaseAddress.address);
-    let value = flash.echoed(name).unwrap_or_default().to_owned();
-
+pub(super) fn ReleaseAddressPage() -> impl IntoView {
+    let field = field!(ReleaseAddress.address);
     view! {
-        <CardPage>
-            <Heading title=t!("recovery-release-former") lede=t!("recovery-release-text") />
-            <Note note />
+        <FormPage title=t!("recovery-release-former") lede=t!("recovery-release-text")>
             <Card>
-                <PostForm once=true action=ReleaseAddress::PATH class="stack">
-                    <TextField label=t!("recovery-former-address") name value autocomplete="off" inputmode="email" refused autofocus=true />
+                <PostForm action=ReleaseAddress::PATH class="stack">
+                    <TextField label=t!("recovery-former-address") field autocomplete="off" inputmode="email" autofocus=true />
                     <div class="actions">
                         <Submit label=t!("recovery-release") />
                         <ButtonLink label=t!("remove-factor-back") href=Page::PROFILE.path() kind=Kind::Quiet />
                     </div>
                 </PostForm>
             </Card>
-        </CardPage>
+        </FormPage>
     }
 }

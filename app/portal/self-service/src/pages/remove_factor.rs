@@ -93,7 +93,7 @@ pub(super) fn RemoveFactorPage(
                 {ends_session.then(|| view! { <p><strong>{t!("remove-factor-opened-this")}</strong></p> })}
                 <p class="quiet">{label.after_removal}</p>
                 <div class="actions">
-                    <ButtonForm once=true action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
+                    <ButtonForm action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
                     <ButtonLink label=t!("remove-factor-back") href=starting_page().path() kind=Kind::Quiet />
                 </div>
             </Card>

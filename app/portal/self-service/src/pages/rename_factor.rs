@@ -11,24 +11,15 @@ use crate::service::Accounts;
 const PAGE: Page = paths::RENAME_FACTOR;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Rename>(PAGE).summary(summarize_rename))
+    let rename = form::<Rename>(PAGE).query(|form| format!("factor={}", form.factor.text())).summary(summarize_rename);
+    Router::new().route(PAGE.path(), get(load_page)).merge(rename)
 }
 
 async fn load_page(me: SignedIn) -> UiResult {
-    let state = &me.state;
-    // The factor's ID is in the query string if the person followed a link, and in the flash message if the form was
-    // refused.
-    let linked = query("factor");
-    let flash = me.flash(PAGE).await?;
-    let flash = if linked.is_some() { FlashMessage::default() } else { flash };
-    let Some(id) = linked.as_deref().or(flash.echoed(field!(Rename.factor))) else {
-        return Ok(Reply::redirect(Page::SECURITY));
-    };
-    let Some(record) = state.enrolled().find(|record| is_second_factor(record) && record.id.to_string() == id) else {
-        return Ok(Reply::flash(flash.refusal().cloned().unwrap_or(Refusal::NotEnrolled), Page::SECURITY));
-    };
-    let page = view! { <RenameFactorPage id=record.id name=record.name.clone() flash now=state.now /> };
-    Ok(Reply::page(t!("security-rename"), &[], page))
+    let Some(id) = query("factor") else { return Ok(Reply::redirect(Page::SECURITY)) };
+    let found = me.state.enrolled().find(|record| is_second_factor(record) && record.id.to_string() == id);
+    let Some(record) = found else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::SECURITY)) };
+    Ok(Reply::page(t!("security-rename"), &[], view! { <RenameFactorPage id name=record.name.clone() /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "account/rename", protocol = HtmlForm<Accounts>)]
@@ -46,26 +37,19 @@ async fn summarize_rename(me: SignedIn, form: Rename) -> UiResult<ActionSummary>
 }
 
 #[component]
-pub(super) fn RenameFactorPage(id: FactorId, name: String, flash: FlashMessage, now: Timestamp) -> impl IntoView {
-    let note = flash.note(now, &DefaultWording);
-    let refused = matches!(flash.refusal(), Some(Refusal::BadSetting(_)));
+pub(super) fn RenameFactorPage(id: String, name: String) -> impl IntoView {
     let title = t!("security-rename", "label", name = &name);
-    let value = flash.echoed(field!(Rename.name)).map_or(name, str::to_owned);
-
     view! {
-        <CardPage>
-            <Heading title />
-            <Note note />
+        <FormPage title>
             <Card>
-                <PostForm once=true action=Rename::PATH class="stack">
-                    <input type="hidden" name=field!(Rename.factor) value=id.to_string() />
+                <PostForm action=Rename::PATH class="stack">
+                    <input type="hidden" name=field!(Rename.factor) value=id />
                     <TextField
+                        field=field!(Rename.name)
                         label=t!("account-new-name")
-                        name=field!(Rename.name)
-                        value
+                        value=name
                         autocomplete="off"
                         maxlength=40
-                        refused
                         autofocus=true
                     />
                     <div class="actions">
@@ -74,6 +58,6 @@ pub(super) fn RenameFactorPage(id: FactorId, name: String, flash: FlashMessage, 
                     </div>
                 </PostForm>
             </Card>
-        </CardPage>
+        </FormPage>
     }
 }

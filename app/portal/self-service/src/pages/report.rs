@@ -66,7 +66,7 @@ async fn load_page(visitor: Visitor, State(reports): State<Reports>) -> UiResult
 }
 
 async fn load_stage(reports: &Reports, context: &SessionContext, ticket: &str) -> Result<Stage> {
-    let answer = query(field!(Report.start)).unwrap_or_default();
+    let answer = query(field!(Report.start).name).unwrap_or_default();
     let start = answer.parse().ok();
 
     if start.is_none() && answer != ALL_MINE {
@@ -101,7 +101,7 @@ async fn choose_start(ticket: SecretText, start: Text) -> UiResult {
         Err(_) if start.text() == ALL_MINE => ALL_MINE.to_owned(),
         Err(_) => String::new(),
     };
-    Ok(link::open(PAGE, ticket.text(), &format!("&{}={start}", field!(Report.start))))
+    Ok(link::open(PAGE, ticket.text(), &format!("&{}={start}", field!(Report.start).name)))
 }
 
 #[server(prefix = "/forms", endpoint = "not-me", protocol = HtmlForm<Reports>)]
@@ -175,7 +175,7 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
         view! {
             <p>{t!("recovery-restore-text")}</p>
             {(requirement == RestoreRequirement::OlderFactor).then(|| view! { <p>{t!("recovery-restore-needs-factor")}</p> })}
-            <ButtonForm once=true action=RestoreAddress::PATH label=t!("recovery-restore") hidden />
+            <ButtonForm action=RestoreAddress::PATH label=t!("recovery-restore") hidden />
         }
         .into_any()
     };
@@ -196,7 +196,7 @@ fn start_choices(earlier: &[EarlierFactor], ticket: String) -> AnyView {
     view! {
         <Heading title=t!("report-earlier") lede=t!("report-earlier", "intro") />
         <Card>
-            <PostForm action=ChooseStart::PATH class="stack" validated_by=ValidatedBy::Browser>
+            <PostForm repeatable=true action=ChooseStart::PATH class="stack" validated_by=ValidatedBy::Browser>
                 <input type="hidden" name=field!(ChooseStart.ticket) value=ticket />
                 <fieldset class="ticks">
                     <legend>{t!("report-earlier", "question")}</legend>
@@ -227,8 +227,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, start: Option<Change
         .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
 
-    let button =
-        view! { <ButtonForm once=true action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden /> };
+    let button = view! { <ButtonForm action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden /> };
 
     // If the owner is reporting a method that was added before the event in the email, leave out the question "Was this
     // you?". The event itself may well have been the owner's, so they would answer yes and abandon the report.

@@ -257,11 +257,7 @@ fn security(samples: &mut Samples) {
         samples.add(format!("security-{name}"), Page::SECURITY, || view! { <SecurityPage security now=at() /> });
     }
 
-    let bad_name = FlashMessage::from(Refusal::BadSetting(RequestField::Name)).with("name", "x".repeat(50));
-    for (name, flash) in [("ask", FlashMessage::default()), ("bad-name", bad_name)] {
-        let page = || view! { <RenameFactorPage id=[1; 16].into() name=PHONE.to_owned() flash now=at() /> };
-        samples.add(format!("rename-{name}"), paths::RENAME_FACTOR, page);
-    }
+    samples.add("rename-ask", paths::RENAME_FACTOR, || view! { <RenameFactorPage id="1".into() name=PHONE.into() /> });
 }
 
 fn activity_and_profile(samples: &mut Samples) {
@@ -288,8 +284,7 @@ fn activity_and_profile(samples: &mut Samples) {
         samples.add(format!("profile-{name}"), Page::PROFILE, || view! { <ProfilePage profile now=at() /> });
     }
 
-    let flash = refused(Refusal::AddressNotReserved, "ada@example.net");
-    samples.add("release-not-reserved", paths::RELEASE_ADDRESS, || view! { <ReleaseAddressPage flash now=at() /> });
+    samples.add("release-ask", paths::RELEASE_ADDRESS, || view! { <ReleaseAddressPage /> });
 }
 
 fn lost_device(samples: &mut Samples) {
@@ -336,15 +331,8 @@ fn confirmations(samples: &mut Samples) {
         samples.add(format!("remove-{name}"), Page::REMOVE_FACTOR, page);
     }
 
-    for (name, flash) in [
-        ("ask", FlashMessage::default()),
-        ("missing", refused(Refusal::Missing, "")),
-        ("different", refused(Refusal::NotConfirmed, "grace@example.org")),
-    ] {
-        let page =
-            || view! { <DeletePage address=ADDRESS.to_owned() is_reserved=true warnings=Vec::new() flash now=at() /> };
-        samples.add(format!("delete-{name}"), paths::DELETE_ACCOUNT, page);
-    }
+    let page = || view! { <DeletePage address=ADDRESS.to_owned() is_reserved=true warnings=Vec::new() /> };
+    samples.add("delete-ask", paths::DELETE_ACCOUNT, page);
 
     for (name, others) in [("none", 0), ("one", 1), ("three", 3)] {
         samples.add(format!("end-sessions-{name}"), paths::END_SESSIONS, || view! { <EndSessionsPage others /> });
@@ -489,11 +477,8 @@ fn invitation(samples: &mut Samples) {
 }
 
 fn confirm_token(samples: &mut Samples) {
-    let wrong = Refusal::Wrong { next: NextAttempt::Left(1), hint: None };
-    for (name, flash) in [("new", FlashMessage::default()), ("wrong", wrong.into())] {
-        let page = || view! { <ConfirmTokenPage serial="TK0001".to_owned() demo_codes=None flash now=at() /> };
-        samples.add(format!("hardware-token-{name}"), paths::CONFIRM_TOKEN, page);
-    }
+    let page = || view! { <ConfirmTokenPage serial="TK0001".to_owned() demo_codes=None /> };
+    samples.add("hardware-token-new", paths::CONFIRM_TOKEN, page);
 }
 
 fn home(samples: &mut Samples) {

@@ -12,7 +12,7 @@ use postern_identity::email::CodeForm;
 use postern_identity::factor_method::Choice;
 use postern_sign_in::ChallengeTarget;
 use postern_sign_in::factors::email::FormTarget;
-use postern_sign_in::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
+use postern_sign_in::factors::email::cards::{AddressCard, AddressWording, CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCode, ResendCode, SendCode, UseAnotherAddress, VerifyCode};
 use postern_sign_in::{STEP_UP_OPTIONS, SignIn, read_challenge_response};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
@@ -112,7 +112,7 @@ async fn address_step(
     flash: &FlashMessage,
     is_fresh: bool,
 ) -> UiResult<Option<Step>> {
-    if flash.outcome() == Some(Outcome::AnotherAddress) || flash.echoed(field!(SendCode.address)).is_some() {
+    if flash.outcome() == Some(Outcome::AnotherAddress) || field!(SendCode.address).submitted().is_some() {
         return Ok(Some(Step::Address));
     }
 
@@ -244,14 +244,10 @@ impl SaveSession {
     }
 
     fn address_form(&self) -> AnyView {
-        let mut form = AddressForm::new(&self.flash, self.now, &AddressWording);
-        if form.value.is_empty() {
-            form.value = self.address.clone().unwrap_or_default();
-        }
-
-        let note = form.note.clone();
+        let note = self.flash.note(self.now, &AddressWording);
+        let value = self.address.clone().unwrap_or_default();
         let send = action::<SendCode>(SCOPE);
-        view! { <Note note /><AddressCard send form hint=t!("save-account-address") /> }.into_any()
+        view! { <Note note /><AddressCard send value hint=t!("save-account-address") /> }.into_any()
     }
 
     fn proof_form(&self, factor: &ClaimableFactor, choice: &Choice) -> Option<AnyView> {
@@ -276,7 +272,7 @@ impl SaveSession {
             <Card>
                 <div class="keep-these"><h2>{name}</h2><span class="quiet">{left}</span></div>
                 {form}
-                <ButtonForm action=SkipFactor::PATH label=t!("save-account-skip") kind=Kind::Quiet hidden />
+                <ButtonForm repeatable=true action=SkipFactor::PATH label=t!("save-account-skip") kind=Kind::Quiet hidden />
             </Card>
         };
         Some((note, card).into_any())
@@ -303,7 +299,7 @@ impl SaveSession {
         view! {
             <Note note />
             <Card>
-                <PostForm once=true action=CreateAccount::PATH class="stack">
+                <PostForm action=CreateAccount::PATH class="stack">
                     <input type="hidden" name=field!(CreateAccount.shown_address) value=address />
                     {list}
                     {demo_key}
@@ -318,14 +314,14 @@ impl SaveSession {
         let name = record.name.clone();
         let kind = self.catalog.label(&record.kind).name;
         let kind = (kind != name).then(|| view! { <span class="quiet small">{kind}</span> });
+        let id = record.id.to_string();
         let is_kept = !self.skipped.contains(&record.id);
 
         view! {
-            <input type="hidden" name=field!(CreateAccount.shown) value=record.id.to_string() />
-            <label class="tick">
-                <input type="checkbox" name=field!(CreateAccount.keep) value=record.id.to_string() checked=is_kept />
+            <input type="hidden" name=field!(CreateAccount.shown) value=id.clone() />
+            <Tick field=field!(CreateAccount.keep) value=id.clone() checked=is_kept>
                 <span class="tick-words"><span class="tick-name">{name}</span>{kind}</span>
-            </label>
+            </Tick>
         }
         .into_any()
     }
@@ -343,7 +339,7 @@ fn unusable_address(reason: Message, link: Option<AnyView>) -> AnyView {
     let action = action::<UseAnotherAddress>(SCOPE);
     view! {
         <Note note=NoteView::info(reason) />
-        <div class="actions">{link}<ButtonForm action label=t!("email-code-another") kind=Kind::Outlined /></div>
+        <div class="actions">{link}<ButtonForm repeatable=true action label=t!("email-code-another") kind=Kind::Outlined /></div>
     }
     .into_any()
 }

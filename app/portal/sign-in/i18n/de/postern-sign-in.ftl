@@ -306,6 +306,8 @@ step-up-intro-application = Bevor Sie { $host } öffnen können, müssen Sie Ihr
 step-up-intro-change = Zum Schutz Ihres Kontos prüfen wir vor wichtigen Änderungen, ob Sie es wirklich sind.
 step-up-intro-resumed = Sobald Sie Ihre Identität bestätigt haben, schließen wir die folgende Aktion ab.
 step-up-action = Aktion
+step-up-expires = Diese Anfrage läuft in { $time } ab.
+    .elapsed = Diese Anfrage ist abgelaufen.
 step-up-back = Abbrechen und nichts ändern
 gate-switch-account = Anderes Konto verwenden
 step-up-action-remove-factor = „{ $name }“ entfernen
@@ -370,6 +372,9 @@ step-up-not-approved = „{ $name }“ wartet auf die Freigabe.
     .link = So wird er freigegeben
 step-up-needs-mailbox = Sie müssen außerdem einen Code eingeben, den wir Ihnen per E-Mail senden. So wissen wir, dass die Adresse noch Ihnen gehört.
 step-up-needs-stronger = Um fortzufahren, brauchen Sie eine stärkere Methode als die zuletzt verwendete.
+step-up-needs-each = Für eine solche Änderung brauchen Sie jedes Mal Ihren Passkey, auch wenn Sie ihn gerade erst verwendet haben.
+step-up-has-changed = Seit Sie diese Seite gesehen haben, hat sich etwas geändert. Deshalb wurde nichts gespeichert.
+    .text = Prüfen Sie die Aktion oben und bestätigen Sie sie noch einmal.
 step-up-needs-newer = Ihre letzte Bestätigung liegt für diesen Schritt zu lange zurück. Bestätigen Sie Ihre Identität noch einmal.
 
 ## Admin console

@@ -306,6 +306,8 @@ step-up-intro-application = Before you can open { $host }, you need to confirm i
 step-up-intro-change = To protect your account, we check that it’s really you before important changes.
 step-up-intro-resumed = Once you have confirmed it’s you, we will finish the action below.
 step-up-action = Action
+step-up-expires = This request expires in { $time }.
+    .elapsed = This request has expired.
 step-up-back = Cancel and change nothing
 gate-switch-account = Use a different account
 step-up-action-remove-factor = Remove “{ $name }”
@@ -370,6 +372,9 @@ step-up-not-approved = “{ $name }” is waiting for approval.
     .link = See how to get it approved
 step-up-needs-mailbox = You also need to enter a code that we email you, so that we know the address is still yours.
 step-up-needs-stronger = To continue, you need a stronger method than the one you last used.
+step-up-needs-each = A change like this needs your passkey every time, even if you have just used it.
+step-up-has-changed = Something has changed since you saw this page, so nothing was saved.
+    .text = Check the action above, and confirm it again.
 step-up-needs-newer = Your last confirmation was too long ago for this step. Confirm it’s you again.
 
 ## Admin console

@@ -306,6 +306,8 @@ step-up-intro-application = Pour ouvrir { $host }, vous devez confirmer votre id
 step-up-intro-change = Pour protéger votre compte, nous vérifions qu’il s’agit bien de vous avant toute modification importante.
 step-up-intro-resumed = Une fois votre identité confirmée, nous terminerons l’action ci-dessous.
 step-up-action = Action
+step-up-expires = Cette demande expire dans { $time }.
+    .elapsed = Cette demande a expiré.
 step-up-back = Annuler sans rien modifier
 gate-switch-account = Utiliser un autre compte
 step-up-action-remove-factor = Supprimer « { $name } »
@@ -370,6 +372,9 @@ step-up-not-approved = La clé « { $name } » est en attente d’approbation.
     .link = Voir comment la faire approuver
 step-up-needs-mailbox = Un code par e-mail est aussi nécessaire, pour vérifier que votre adresse est toujours la vôtre.
 step-up-needs-stronger = Pour continuer, il vous faut une méthode plus sûre que la dernière utilisée.
+step-up-needs-each = Une telle modification demande votre clé d’accès à chaque fois, même si vous venez de l’utiliser.
+step-up-has-changed = Quelque chose a changé depuis que vous avez vu cette page, et rien n’a donc été enregistré.
+    .text = Vérifiez l’action ci-dessus, puis confirmez-la de nouveau.
 step-up-needs-newer = Votre dernière confirmation est trop ancienne pour cette étape. Confirmez à nouveau votre identité.
 
 ## Admin console

@@ -61,7 +61,7 @@ fn card(target: &Target, attack: Attack) -> Option<AnyView> {
         AttackState::NothingToReplay => return None,
         AttackState::Ready => {
             let action = action::<RunAttack>(scope(&target.kind, attack));
-            view! { <ButtonForm once=true action label kind=Kind::Outlined /> }.into_any()
+            view! { <ButtonForm action label kind=Kind::Outlined /> }.into_any()
         }
         AttackState::Done(outcome) => outcome_view(outcome, &target.kind),
     };

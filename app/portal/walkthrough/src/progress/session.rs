@@ -86,7 +86,7 @@ fn account_session_view(class: &'static str, address: String) -> AnyView {
     view! {
         <section class=class aria-label=t!("session-account-label")>
             <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), link)}</p>
-            <ButtonForm action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
+            <ButtonForm repeatable=true action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
         </section>
     }
     .into_any()
@@ -97,7 +97,7 @@ pub fn end_session_button(has_factors: bool) -> AnyView {
     if has_factors {
         return confirm_deletion(END_SESSION, t!("session-end"), t!("walkthrough-end-deleting"));
     }
-    view! { <ButtonForm action=END_SESSION label=t!("session-end") kind=Kind::Quiet /> }.into_any()
+    view! { <ButtonForm repeatable=true action=END_SESSION label=t!("session-end") kind=Kind::Quiet /> }.into_any()
 }
 
 /// Renders a collapsed confirmation section. It warns that its button deletes the visitor's sign-in methods.
@@ -105,7 +105,7 @@ fn confirm_deletion(action: &'static str, summary: String, label: String) -> Any
     view! {
         <Disclosure summary>
             <p>{t!("walkthrough-deletes")}</p>
-            <ButtonForm action label kind=Kind::Danger />
+            <ButtonForm repeatable=true action label kind=Kind::Danger />
         </Disclosure>
     }
     .into_any()

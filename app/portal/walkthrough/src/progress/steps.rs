@@ -144,7 +144,7 @@ impl NextStep {
 pub fn NextStepButton(next: NextStep) -> impl IntoView {
     let label = if next.page == paths::RESULTS { t!("walkthrough-results") } else { t!("walkthrough-continue") };
     match next.begin_action {
-        Some(action) => view! { <ButtonForm action label /> }.into_any(),
+        Some(action) => view! { <ButtonForm repeatable=true action label /> }.into_any(),
         None => view! { <ButtonLink label href=next.page.path() /> }.into_any(),
     }
 }

@@ -102,28 +102,23 @@ impl<'a> Transaction<'a> {
         self,
         attempt: impl TransactionBody<T, E>,
     ) -> impl Future<Output = Result<T, E>> {
-        self.run_if(attempt, || Ok(()))
+        self.run_if(attempt, || Ok(true))
     }
 
-    /// Like [`run`](Self::run), but calls `check` after each attempt, and commits only if it succeeds.
+    /// Like [`run`](Self::run), but calls `check` after each attempt, and commits only if it returns `true`.
     ///
     /// # Errors
     /// Also returns the error of `check`.
     pub async fn run_if<T, E: From<InternalError>>(
         mut self,
         attempt: impl TransactionBody<T, E>,
-        check: impl Fn() -> Result<(), E>,
+        check: impl Fn() -> Result<bool, E>,
     ) -> Result<T, E> {
         loop {
             // The future of an attempt can be large, because it may hold several records. Boxing it keeps the futures
             // of all callers small.
             let value = Box::pin(attempt.clone()(&mut self)).await?;
-            if self.is_rolled_back {
-                return Ok(value);
-            }
-
-            check()?;
-            if self.commit().await?.is_done() {
+            if self.is_rolled_back || !check()? || self.commit().await?.is_done() {
                 return Ok(value);
             }
         }

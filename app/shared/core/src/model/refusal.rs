@@ -205,25 +205,6 @@ impl Refusal {
             Self::TooManySessions { .. } => "too-many-sessions",
         }
     }
-
-    /// Returns whether the error was caused by the user's input, rather than by a rate limit or missing permission.
-    pub const fn is_input_error(&self) -> bool {
-        matches!(
-            self,
-            Self::Missing
-                | Self::NotACode
-                | Self::NotAnAddress(_)
-                | Self::BadSetting(_)
-                | Self::Wrong { .. }
-                | Self::Replayed { .. }
-                | Self::NotConfirmed
-                | Self::AddressOfAccount
-                | Self::AddressTaken
-                | Self::AddressReplaced { .. }
-                | Self::AddressReserved
-                | Self::SignUpClosed
-        )
-    }
 }
 
 /// When a retry is allowed after a failed attempt.

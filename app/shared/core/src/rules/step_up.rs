@@ -7,6 +7,10 @@ use crate::model::{FactorLevel, Proof, Timestamp};
 /// How long a verified factor counts as fresh.
 pub const MAX_PROOF_AGE: Duration = Duration::from_mins(10);
 
+/// How long a verification must still count as fresh when somebody begins a step that cannot wait for a step-up, such as
+/// creating a passkey.
+pub const TIME_TO_FINISH: Duration = Duration::from_mins(2);
+
 /// Returns the highest assurance level verified within `max_age`.
 pub fn level_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorLevel> {
     proofs.iter().filter(|proof| now <= proof.at + max_age).map(|proof| proof.level).max()

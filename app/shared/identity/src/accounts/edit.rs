@@ -2,7 +2,7 @@
 
 use postern_core::assurance;
 use postern_core::engine::Result;
-use postern_core::factor::{email_code, is_second_factor};
+use postern_core::factor::{email_code, is_second_factor, passkey};
 use postern_core::model::{
     Account, AdminTokenId, ChangeNumber, EmailAddress, FactorId, Refusal, Session, SessionContext, SessionHandle,
     Timestamp, User, UserId,
@@ -12,7 +12,7 @@ use super::addresses::add_address_to_history;
 use super::effects::Effects;
 use super::role_alerts::RoleAccess;
 use super::unique::UniqueKeys;
-use crate::audit::Action;
+use crate::audit::{Action, AuditEvent};
 use crate::email::AccountChange;
 use crate::people::{LifecycleState, PersonRow};
 
@@ -134,7 +134,7 @@ impl<'a> UserEdit<'a> {
     pub(super) fn count_actions(&mut self) -> Result<(), Refusal> {
         let Some((handle, _)) = self.session else { return Ok(()) };
 
-        for event in self.effects.audit.iter().filter(|event| is_limited(event.action)) {
+        for event in self.effects.audit.iter().filter(|event| is_limited(event)) {
             // Verifications are counted per session, and all other actions per account. The owner may have to verify a
             // factor again (a step-up) before revoking a thief's access, so the thief's session must not be able to use
             // up the owner's verifications.
@@ -182,9 +182,14 @@ pub(super) fn count_second_factors(user: &User) -> usize {
 
 /// Returns whether an action is rate limited. Revoking access, signing in and opening an application are never limited,
 /// because a thief could otherwise use up the limit and stop the owner from doing these things.
-const fn is_limited(action: Action) -> bool {
+///
+/// Nor is verifying a passkey, which an administrator does for every change. The limit on challenges bounds that.
+fn is_limited(event: &AuditEvent) -> bool {
+    if event.action == Action::FactorVerified && event.factor == Some(passkey::KIND) {
+        return false;
+    }
     !matches!(
-        action,
+        event.action,
         Action::SignedIn
             | Action::SignedOut
             | Action::ApplicationOpened

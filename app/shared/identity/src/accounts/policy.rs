@@ -9,6 +9,8 @@ use postern_core::model::{
 };
 
 use super::edit::Derived;
+use postern_core::rules::step_up::TIME_TO_FINISH;
+
 use crate::backend::Backend;
 
 /// Answers questions about the applications' access rules that require level 3 (a passkey). This is a trait because the
@@ -57,6 +59,21 @@ impl AccountPolicy {
             return Err(Refusal::EnrolmentWindowClosed);
         }
         assurance::authorize(action, user, context.session.handle, now)
+    }
+
+    /// Checks that the user may begin to add a factor, and will still be allowed to when they have finished. A step-up
+    /// at the end would come too late: a code would have expired, or a device would have made its passkey in vain.
+    ///
+    /// # Errors
+    /// Fails like [`Self::authorize`].
+    pub fn authorize_enrolment(&self, context: &SessionContext, user: &User, now: Timestamp) -> Result<(), Refusal> {
+        self.authorize(OwnerAction::AddFactor, context, user, now)?;
+        // Somebody who is recovering their account has nothing to verify.
+        let is_recovering = assurance::is_recovering(user, context.session.handle, now);
+        match self.authorize(OwnerAction::AddFactor, context, user, now + TIME_TO_FINISH) {
+            Err(step_up @ Refusal::StepUp { .. }) if !is_recovering => Err(step_up),
+            _ => Ok(()),
+        }
     }
 
     /// Returns whether only an admin may perform this action on the account. The settings can forbid owners to change

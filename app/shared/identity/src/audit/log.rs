@@ -19,6 +19,7 @@ use super::failures::Failures;
 use super::packed::PackedEvent;
 use super::quota::Quotas;
 use super::tables;
+use super::trial::note_staged;
 use super::value::AuditValue;
 use crate::backend::Backend;
 
@@ -118,6 +119,8 @@ impl AuditLog {
     /// # Errors
     /// Fails if the event is too large.
     pub fn stage(&self, tx: &mut Transaction<'_>, mut event: AuditEvent) -> Result<(), InternalError> {
+        note_staged(&event);
+        event.values.iter_mut().for_each(AuditValue::shorten);
         loop {
             let values = event.values.split_off(AuditValue::count_fitting(&event.values));
             let continuation = (!values.is_empty()).then(|| AuditEvent {

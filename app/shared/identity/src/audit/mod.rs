@@ -30,6 +30,7 @@ mod quota;
 mod retention;
 mod sample;
 mod tables;
+mod trial;
 mod value;
 mod verify;
 
@@ -46,5 +47,6 @@ pub use log::AuditLog;
 pub use retention::{Limit, Usage};
 pub use sample::pending_event;
 pub use tables::{initial_key, is_audit_key, pending_range};
+pub use trial::{Trial, digest_of, take_staged, watch_staged};
 pub use value::AuditValue;
 pub use verify::{ChainHead, Verification};

@@ -40,11 +40,15 @@ impl AuditValue {
     }
 
     /// Compares two JSON objects, and returns a value for each difference between their members. Null is treated as an
-    /// empty object.
+    /// empty object. Long texts stay whole until the event is staged.
     pub fn differences(before: &Value, after: &Value) -> Vec<Self> {
         let objects = [before, after].into_iter().filter_map(Value::as_object);
         let names: BTreeSet<&String> = objects.flat_map(serde_json::Map::keys).collect();
         names.into_iter().flat_map(|name| compare(name, &before[name], &after[name])).collect()
+    }
+
+    pub(super) fn shorten(&mut self) {
+        *self = Self::change(&self.name, self.old.as_deref(), self.new.as_deref());
     }
 
     /// Returns the old and the new text, skipping either if it is unset.
@@ -67,7 +71,7 @@ impl AuditValue {
 /// Compares two JSON values. Lists of strings are compared as sets. Lists of objects are compared by position, because
 /// they hold access rules, whose order matters.
 fn compare(name: &str, old: &Value, new: &Value) -> Vec<AuditValue> {
-    let change = |old: &Value, new: &Value| AuditValue::change(name, text(old).as_deref(), text(new).as_deref());
+    let change = |old: &Value, new: &Value| AuditValue { name: name.to_owned(), old: text(old), new: text(new) };
     if old == new {
         return Vec::new();
     }

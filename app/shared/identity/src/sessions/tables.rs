@@ -32,9 +32,10 @@ pub fn email_code_attempts(slot: impl Display, purpose: Purpose) -> Key {
     Key::new(slot, format_args!("tries/mail-code/{}", purpose.name()))
 }
 
-/// The rate limit counter for the email codes that a session has requested.
-pub fn email_code_sends(session: SessionHandle) -> Key {
-    Key::new(session, "sends")
+/// The rate limit counter for the email codes that a session has requested. Codes for a new address are counted
+/// apart, because such a code can be due right after the code of a step-up.
+pub fn email_code_sends(session: SessionHandle, purpose: Purpose) -> Key {
+    Key::new(session, if purpose == Purpose::ChangeAddress { "address-sends" } else { "sends" })
 }
 
 /// The counter of consecutive wrong email codes for an address, across all sessions.

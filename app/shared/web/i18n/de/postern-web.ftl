@@ -222,6 +222,10 @@ challenge-trust-meaning = Zum Anmelden genügt in diesem Browser dann ein Code p
 
 ## Step-up
 
+step-up-submit-again = Ihre Identität ist bestätigt, aber es wurde noch nichts geändert.
+    .text = Senden Sie das Formular noch einmal ab. Einen Code, ein Geheimnis oder eine Datei müssen Sie erneut angeben.
+step-up-expired = Ihre Anfrage ist abgelaufen.
+    .text = Starten Sie sie noch einmal, falls Sie sie nicht schon in einem anderen Tab abgeschlossen haben.
 step-up-factor = Methode
 step-up-action-add-factor = Anmeldemethode hinzufügen
 step-up-action-rename-factor = Methode in „{ $name }“ umbenennen

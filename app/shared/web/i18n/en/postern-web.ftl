@@ -222,6 +222,10 @@ challenge-trust-meaning = An email code will then be enough to sign in from this
 
 ## Step-up
 
+step-up-submit-again = You have confirmed it’s you, but nothing has been changed yet.
+    .text = Submit the form again. If it had a code, a secret or a file, you need to enter that again.
+step-up-expired = Your request has expired.
+    .text = Start it again, unless you have already finished it in another tab.
 step-up-factor = Method
 step-up-action-add-factor = Add a sign-in method
 step-up-action-rename-factor = Rename method to “{ $name }”

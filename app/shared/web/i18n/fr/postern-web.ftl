@@ -222,6 +222,10 @@ challenge-trust-meaning = Un code par e-mail suffira alors pour vous connecter d
 
 ## Step-up
 
+step-up-submit-again = Votre identité est confirmée, mais rien n’a encore été modifié.
+    .text = Envoyez de nouveau le formulaire. S’il contenait un code, un secret ou un fichier, vous devez l’indiquer de nouveau.
+step-up-expired = Votre demande a expiré.
+    .text = Recommencez, sauf si vous l’avez déjà terminée dans un autre onglet.
 step-up-factor = Méthode
 step-up-action-add-factor = Ajouter une méthode de connexion
 step-up-action-rename-factor = Renommer la méthode en « { $name } »

@@ -26,3 +26,4 @@ pub use submissions::{
     Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submissions, Submitter,
     TOKEN_TTL,
 };
+pub(crate) use tables::waiting_form;

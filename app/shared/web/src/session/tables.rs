@@ -43,9 +43,14 @@ pub(super) fn former_id(id: HashedSessionId) -> RecordKey<FormerId> {
 
 /// A session's note for a page. Each page chooses its own type `T`.
 pub(super) fn note<T>(session: SessionHandle, page: impl Display) -> RecordKey<T> {
-    // The size limit leaves room for a refused form: up to 16 KiB of values with their names, and the same again in the
-    // form's summary.
+    // The size limit leaves room for the values of a refused form, with their names.
     RecordKey::new(session, format_args!("note/{page}"), 48 * KIB)
+}
+
+/// A form that waits for a step-up.
+pub(crate) fn waiting_form<T>(session: SessionHandle, name: &str) -> RecordKey<T> {
+    // The size limit leaves room for every setting of the largest application, uncut and in each language.
+    RecordKey::new(session, format_args!("waiting/{name}"), KIB * KIB)
 }
 
 /// The body of a console form that is waiting for the admin to confirm it with a passkey. It is encrypted with a key

@@ -11,7 +11,7 @@ use http::request::Parts;
 use leptos::prelude::with_context;
 
 use crate::session::cookies::HostCookie;
-use crate::session::{NOTE_LIFETIME, SessionControl};
+use crate::session::{NOTE_LIFETIME, SessionControl, TOKEN_TTL};
 
 /// The cookie that holds a nonce.
 #[derive(Clone, Copy)]
@@ -19,7 +19,7 @@ pub(super) struct NonceCookie(HostCookie);
 
 impl NonceCookie {
     /// The nonce of the form that is waiting for a step-up.
-    pub const STEP_UP: Self = Self(HostCookie { https_name: "__Host-postern-step-up", max_age: NOTE_LIFETIME });
+    pub const STEP_UP: Self = Self(HostCookie { https_name: "__Host-postern-step-up", max_age: TOKEN_TTL });
     /// The nonce of a flash message. If a request lacks this cookie, the page does not look for a flash message at all.
     pub const FLASH: Self = Self(HostCookie { https_name: "__Host-postern-message", max_age: NOTE_LIFETIME });
 

@@ -21,7 +21,7 @@ use postern_core::model::{AccountContext, Refusal, SessionContext};
 use postern_core::rules::Availability;
 use postern_identity::sessions::SessionState;
 
-use super::error::UiError;
+use super::errors::error::UiError;
 use super::path::Page;
 use super::reply::{UiResult, sign_in_url};
 use super::site::site;

@@ -191,8 +191,6 @@ impl FactorCatalog {
 pub struct AnswerState {
     /// Banner describing the previous error, backoff or lockout.
     pub note: Option<NoteView>,
-    /// Whether to mark the input field as invalid.
-    pub is_invalid: bool,
     /// How many more wrong codes the user can enter before they have to wait. Set only after a wrong code.
     pub attempts_left: Option<u32>,
     /// Seconds until the next attempt is allowed.
@@ -214,7 +212,6 @@ impl AnswerState {
         };
         Self {
             note: effective_refusal.as_ref().map(|refusal| describe(refusal, now, wording)),
-            is_invalid: effective_refusal.as_ref().is_some_and(Refusal::is_input_error),
             attempts_left,
             wait_secs,
         }
@@ -262,7 +259,6 @@ mod tests {
     fn lockout_message_takes_precedence_over_replay_error() {
         let replayed = Refusal::Replayed { fresh_at: None, next: NextAttempt::Never };
         let locked = state(Some(&replayed), NextAttempt::Never);
-        assert!(!locked.is_invalid);
         assert_eq!(locked.note, Some(describe(&Refusal::Blocked, now(), &DefaultWording)));
     }
 

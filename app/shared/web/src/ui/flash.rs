@@ -5,11 +5,15 @@
 //! a store migration, as long as no existing name is given a new meaning.
 
 use std::borrow::Cow;
+use std::sync::Arc;
 
-use postern_core::model::{Refusal, Timestamp};
+use leptos::prelude::with_context;
+use parking_lot::Mutex;
+use postern_core::model::{Refusal, RequestField, Timestamp};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use super::RefusedForm;
 use super::components::NoteView;
 use super::path::Page;
 use super::refusals::{Wording, describe};
@@ -46,7 +50,7 @@ pub enum Outcome {
     /// The step-up succeeded, but the user must submit the interrupted form again. It could not be saved in full, for
     /// example because it had a file or a secret.
     SubmitAgain,
-    /// Step-up succeeded, but the interrupted form has expired or was cancelled.
+    /// The form that waited for a step-up has expired, or was cancelled in another tab.
     FormExpired,
     /// The user signed out.
     SignedOut,
@@ -81,6 +85,10 @@ pub(super) struct NextPage {
     pub flash: Option<FlashMessage>,
 }
 
+/// A response extension that asks the form's route to add the submitted values to the flash message.
+#[derive(Clone)]
+pub(super) struct FormAgain;
+
 /// The message that a form leaves for the page to which it redirects.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FlashMessage {
@@ -92,6 +100,17 @@ pub struct FlashMessage {
     /// If set, only the browser with this nonce sees the message.
     #[serde(default)]
     pub(super) nonce: Option<String>,
+}
+
+/// The Leptos context that holds the flash message of the page that is being rendered, for its fields and its frame.
+#[derive(Clone, Default)]
+pub(super) struct ShownMessage(Arc<Mutex<Option<Arc<FlashMessage>>>>);
+
+impl ShownMessage {
+    /// Returns the page's message, or `None` if it has not been read yet.
+    pub fn get() -> Option<Arc<FlashMessage>> {
+        with_context(|Self(message)| message.lock().clone())?
+    }
 }
 
 /// Field names and values used to repopulate a form.
@@ -108,9 +127,44 @@ impl FlashMessage {
         Self::new(FlashContent::Custom(to_json(outcome)), Vec::new())
     }
 
-    /// Like [`custom`](Self::custom), for an error.
-    pub fn custom_error(error: &impl Serialize) -> Self {
-        Self::new(FlashContent::CustomError(to_json(error)), Vec::new())
+    /// Creates a message that only marks the named fields as invalid, for a page that explains the error itself.
+    pub fn blaming(fields: &[&str]) -> Self {
+        let fields = fields.iter().map(|name| (*name).to_owned()).collect();
+        Self::new(FlashContent::Refused(FormRefusal::Feature { json: String::new(), fields }), Vec::new())
+    }
+
+    /// Makes this the message of the page that is being rendered. That happens by itself for a message that a form has
+    /// left for the page.
+    pub fn show(self) {
+        with_context(|ShownMessage(message)| *message.lock() = Some(Arc::new(self)));
+    }
+
+    /// Returns the message of the page that is being rendered, which may be empty.
+    pub fn shown() -> Arc<Self> {
+        ShownMessage::get().unwrap_or_default()
+    }
+
+    /// Returns whether the error is about the field `name`. Among several fields of that name, an error can single one
+    /// out as `name[position]`.
+    pub(super) fn blames(&self, name: &str, position: usize) -> bool {
+        let FlashContent::Refused(refusal) = &self.content else { return false };
+        match refusal {
+            FormRefusal::Shared(refusal) => fields_of(refusal).contains(&name),
+            FormRefusal::Feature { fields, .. } => {
+                fields.iter().any(|field| field == name || *field == format!("{name}[{position}]"))
+            }
+        }
+    }
+
+    pub(super) const fn reports_missing_value(&self) -> bool {
+        matches!(self.refusal(), Some(Refusal::Missing))
+    }
+
+    /// Returns whether the message is about another person or thing than the page with this `query` string. That can
+    /// happen because a message is stored for a page's path alone.
+    pub(super) fn is_about_another_object(&self, query: &str) -> bool {
+        let mut parameters = url::form_urlencoded::parse(query.as_bytes());
+        parameters.any(|(name, value)| self.echoed(&name).is_some_and(|own| !own.is_empty() && own != value))
     }
 
     /// Adds a named value to the message. The next page reads it with [`echoed`](Self::echoed).
@@ -120,12 +174,19 @@ impl FlashMessage {
         Self { echoed: truncate_fields(self.echoed), ..self }
     }
 
+    /// Adds the values of `form`, except those for which the message has its own.
+    pub(super) fn add_form(&mut self, form: RefusedForm) {
+        let submitted: Vec<_> = form.echoed.into_iter().filter(|(name, _)| self.echoed(name).is_none()).collect();
+        self.echoed = truncate_fields([submitted, std::mem::take(&mut self.echoed)].concat());
+        self.form = Some(form.path);
+    }
+
     /// Returns whether the message reports a success, which is shown only once.
     pub(super) const fn is_success(&self) -> bool {
         match self.content {
             FlashContent::Done(outcome) => !outcome.is_page_state(),
             FlashContent::Custom(_) => true,
-            FlashContent::Empty | FlashContent::CustomError(_) | FlashContent::Refused(_) => false,
+            FlashContent::Empty | FlashContent::Refused(_) => false,
         }
     }
 
@@ -147,7 +208,7 @@ impl FlashMessage {
 
     /// Deserialises the feature-specific payload, if it is a `T`.
     pub fn get<T: DeserializeOwned>(&self) -> Option<T> {
-        let (FlashContent::Custom(json) | FlashContent::CustomError(json)) = &self.content else { return None };
+        let FlashContent::Custom(json) = &self.content else { return None };
         serde_json::from_str(json).ok()
     }
 
@@ -173,14 +234,14 @@ impl FlashMessage {
         if let FlashContent::Refused(FormRefusal::Shared(refusal)) = &self.content { Some(refusal) } else { None }
     }
 
-    /// Returns the banner that explains the message's error, if that error is one of the shared `Refusal`s.
+    /// Returns the banner that says why a form has not taken effect: one of the shared `Refusal`s, or a step-up that
+    /// could not finish it.
     pub fn note(&self, now: Timestamp, wording: &dyn Wording) -> Option<NoteView> {
-        self.refusal().map(|refusal| describe(refusal, now, wording))
-    }
-
-    /// Returns whether the message reports a mistake in the user's input, such as a wrong code.
-    pub fn is_input_error(&self) -> bool {
-        self.refusal().is_some_and(Refusal::is_input_error)
+        match self.outcome() {
+            Some(Outcome::SubmitAgain) => Some(NoteView::wait(message!("step-up-submit-again"))),
+            Some(Outcome::FormExpired) => Some(NoteView::refused(message!("step-up-expired"))),
+            _ => self.refusal().map(|refusal| describe(refusal, now, wording)),
+        }
     }
 
     /// Returns the error, converted to the feature's error type `R`.
@@ -213,8 +274,8 @@ const MAX_LONG_BYTES: usize = 13 * 1024;
 /// values for each of 50 groups.
 const MAX_ECHOED_VALUES: usize = 128;
 
-/// Once the values that are kept from a refused form take this many bytes, further values are dropped. The values and
-/// the form's summary must together fit into one session note.
+/// Once the values that are kept from a refused form take this many bytes, further values are dropped. They must
+/// fit into one session note.
 const MAX_ECHOED_BYTES: usize = 15 * 1024;
 
 /// Limits the number and length of the values that are kept for filling in a refused form again. The `maxlength` in the
@@ -256,8 +317,6 @@ pub enum FlashContent {
     Done(Outcome),
     /// A feature-specific success, as JSON.
     Custom(String),
-    /// A feature-specific error that is not a [`FlashRefusal`], as JSON.
-    CustomError(String),
     /// The form was rejected.
     Refused(FormRefusal),
 }
@@ -267,8 +326,13 @@ pub enum FlashContent {
 pub enum FormRefusal {
     /// A refusal that several features share.
     Shared(Refusal),
-    /// A feature-specific error, as JSON.
-    Feature(String),
+    /// A feature-specific error.
+    Feature {
+        /// The error, as JSON.
+        json: String,
+        /// The names of the fields that it is about.
+        fields: Vec<String>,
+    },
 }
 
 impl FormRefusal {
@@ -276,7 +340,7 @@ impl FormRefusal {
     pub fn decode<R: From<Refusal> + DeserializeOwned>(&self) -> Option<R> {
         match self {
             Self::Shared(refusal) => Some(refusal.clone().into()),
-            Self::Feature(json) => serde_json::from_str(json).ok(),
+            Self::Feature { json, .. } => serde_json::from_str(json).ok(),
         }
     }
 }
@@ -285,6 +349,11 @@ impl FormRefusal {
 pub trait FlashRefusal: Serialize {
     /// Returns the wrapped common [`Refusal`], if any.
     fn shared(&self) -> Option<&Refusal>;
+
+    /// Returns the names of the form fields that the error is about. A form may have only some of them.
+    fn fields(&self) -> Vec<String> {
+        Vec::new()
+    }
 }
 
 impl FlashRefusal for Refusal {
@@ -295,7 +364,31 @@ impl FlashRefusal for Refusal {
 
 impl<R: FlashRefusal> From<R> for FormRefusal {
     fn from(refusal: R) -> Self {
-        refusal.shared().cloned().map_or_else(|| Self::Feature(to_json(&refusal)), Self::Shared)
+        let feature = || Self::Feature { json: to_json(&refusal), fields: refusal.fields() };
+        refusal.shared().cloned().map_or_else(feature, Self::Shared)
+    }
+}
+
+/// Returns the names that forms have for the fields that `refusal` is about.
+fn fields_of(refusal: &Refusal) -> Vec<&'static str> {
+    match refusal {
+        Refusal::NotACode | Refusal::Wrong { .. } | Refusal::Replayed { .. } => {
+            vec!["code", "next_code", "access_code"]
+        }
+        Refusal::NotAnAddress(_)
+        | Refusal::NotConfirmed
+        | Refusal::AddressOfAccount
+        | Refusal::AddressTaken
+        | Refusal::AddressReplaced { .. }
+        | Refusal::AddressReserved
+        | Refusal::AddressNotReserved
+        | Refusal::SignUpClosed => vec!["address"],
+        Refusal::BadSetting(RequestField::Name | RequestField::DisplayName) => vec!["name", "display_name"],
+        Refusal::BadSetting(RequestField::Interval) => vec!["period"],
+        Refusal::BadSetting(RequestField::InitialCount) => vec!["counter"],
+        Refusal::BadSetting(RequestField::ResyncThreshold) => vec!["look_ahead"],
+        Refusal::BadSetting(field) => vec![field.name()],
+        _ => Vec::new(),
     }
 }
 

@@ -106,9 +106,9 @@ pub fn PasteWithoutScript(
 #[component]
 pub(super) fn PasteForm(page: Page, kind: Kind) -> impl IntoView {
     view! {
-        <PostForm action=OPEN_LINK class="stack" validated_by=ValidatedBy::Browser>
+        <PostForm repeatable=true action=OPEN_LINK class="stack" validated_by=ValidatedBy::Browser>
             <input type="hidden" name="page" value=page.path() />
-            <TextField label=t!("link-open", "label") name="link" autocomplete="off" inputmode="url" maxlength=MAX_PASTED_LEN />
+            <TextField label=t!("link-open", "label") field="link" autocomplete="off" inputmode="url" maxlength=MAX_PASTED_LEN />
             <Submit label=t!("link-open", "submit") kind />
         </PostForm>
     }

@@ -11,17 +11,17 @@
 //! |---|---|
 //! | `extractors`, `visitor` | the extractors that say who may use a page or a form |
 //! | `context`, `opener` | middleware |
-//! | `server_form`, `field`, `multipart` | the server function of a form, and its fields |
-//! | `form_route`, `submission` | the route of a form, which runs each submission only once |
+//! | `forms` | the server function and route of a form, and its fields |
+//! | `step_up` | a form that waits for a step-up |
 //! | `request` | what views can read about the request |
-//! | `reply`, `error` | pages, redirects and errors |
+//! | `reply` | pages and redirects |
 //! | `site`, `page`, `path` | the state that all pages share, and the paths of pages |
 //! | `flash`, `page_cookie` | what a form passes to the next page |
-//! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and its browser |
+//! | `browser_nonce` | binds a flash message or a step-up to one browser |
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
 //! | `link` | links that hold a secret ticket |
 //! | `document`, `components` | shared markup |
-//! | `error_page`, `notice`, `refusals` | pages and texts for errors |
+//! | `errors` | the error type, and the pages and texts for errors |
 //! | `activity`, `sign_out` | texts and pages that several features show |
 //! | `factor` | the interface of a kind of factor |
 
@@ -31,32 +31,24 @@ pub mod components;
 mod context;
 mod destination;
 mod document;
-mod error;
-mod error_page;
+mod errors;
 mod extractors;
 pub mod factor;
-mod field;
 pub mod flash;
-mod form_route;
+mod forms;
 pub mod link;
-mod multipart;
-mod notice;
 mod opener;
 mod page;
 pub mod page_cookie;
 pub mod path;
-mod pending_step_up;
-pub mod refusals;
-mod refused_form;
 mod reply;
 mod request;
 mod return_address;
 #[cfg(debug_assertions)]
 pub mod samples;
-mod server_form;
 mod sign_out;
 mod site;
-mod submission;
+mod step_up;
 mod tables;
 mod visitor;
 
@@ -64,26 +56,29 @@ pub use components::TOKEN_FIELD;
 pub use context::page_context;
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, render_fragment, tools};
-pub use error::UiError;
-pub use error_page::{ErrorPage, error_reply};
+pub use errors::error::UiError;
+pub use errors::notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
+pub use errors::page::{ErrorPage, error_reply};
+pub use errors::refusals;
 pub use extractors::{ApiKeyOwner, Enrolled, FactorOwner, Learner, PresentedSession, QuorumCreator, SignedIn};
-pub use field::{SecretText, Text};
 pub use flash::FlashRefusal;
-pub use form_route::{FormRoute, form, sessionless_form};
-pub use multipart::{FileKind, decode_text};
-pub use notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
+pub use forms::field::FormField;
+pub use forms::input::{SecretText, Text};
+pub use forms::multipart::{FileKind, decode_text};
+pub use forms::refused::RefusedForm;
+pub use forms::route::{FormRoute, form, sessionless_form, upload_paths};
+pub use forms::server_form::{HtmlForm, ServerForm, action, extract, extract_with_state, pages_above_forms};
 pub use opener::{KeepOpener, keep_opener};
-pub use pending_step_up::{PendingStepUp, StepUpFactor, handle_refusal};
-pub use refused_form::{ActionSummary, RefusedForm};
 pub use reply::{Reply, UiResult, sign_in_first};
 pub use request::{FormBody, query, request_parts};
 pub use return_address::{
     ReturnAddress, ReturnApplication, next_page, pending_authorization, return_application, returning_to,
     with_return_address,
 };
-pub use server_form::{HtmlForm, ServerForm, action, extract, extract_with_state, pages_above_forms};
 pub use sign_out::{SignOutPage, after_sign_out};
 pub use site::{Assets, Script, Site, SiteData, SiteOrganisation, site};
+pub use step_up::pending::{Confirmation, PendingStepUp};
+pub use step_up::summary::ActionSummary;
 pub use visitor::Visitor;
 
 /// Common imports for pages.
@@ -107,8 +102,8 @@ pub mod prelude {
     pub use super::request::query;
     pub use super::site::{Site, contact, holds_emails, site};
     pub use super::{
-        ActionSummary, Enrolled, FactorOwner, FileKind, HtmlForm, Reply, SecretText, ServerForm, SignedIn, Text,
-        UiError, UiResult, Visitor, action, extract, extract_with_state, form, keep_opener, sessionless_form,
+        ActionSummary, Enrolled, FactorOwner, FileKind, FormField, HtmlForm, Reply, SecretText, ServerForm, SignedIn,
+        Text, UiError, UiResult, Visitor, action, extract, extract_with_state, form, keep_opener, sessionless_form,
     };
     pub use super::{next_page, returning_to, with_return_address};
     pub use crate::field;

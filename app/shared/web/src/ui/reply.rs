@@ -4,15 +4,17 @@ use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderName, HeaderValue, StatusCode, header};
 use leptos::prelude::IntoAny;
+use postern_core::engine::InternalError;
 use serde::Serialize;
 
 use super::destination::Destination;
 use super::document::current_document;
-use super::error::UiError;
-use super::flash::{FlashMessage, NextPage, Outcome};
+use super::errors::error::UiError;
+use super::flash::{FlashMessage, FormAgain, NextPage, Outcome};
 use super::path::{Page, id_query};
 use super::return_address::{ReturnAddress, with_return_address};
 use super::site::{Site, site};
+use super::visitor::Visitor;
 use crate::session::address_cookie;
 
 const HTML: &str = "text/html; charset=utf-8";
@@ -72,6 +74,23 @@ impl Reply {
     /// Redirects with a flash message.
     pub fn flash(message: impl Into<FlashMessage>, page: Page) -> Self {
         Self { next: Some(NextPage { page, flash: Some(message.into()) }), ..Self::redirect(page) }
+    }
+
+    /// Redirects to `page`, which shows the submitted form again without an error. Values that are added with
+    /// [`with`](Self::with) replace the submitted values of that name.
+    pub fn form_again(page: Page) -> Self {
+        let mut reply = Self::flash(FlashMessage::default(), page);
+        reply.response.extensions_mut().insert(FormAgain);
+        reply
+    }
+
+    /// Stores the flash message at once, and fails if that is not possible. Otherwise such a failure is only logged,
+    /// which is right for a success, but would make a refusal look like one.
+    pub(super) async fn store_flash(mut self, visitor: &Visitor) -> Result<Self, InternalError> {
+        if let Some(NextPage { page, flash: Some(flash) }) = self.next.take() {
+            visitor.set_flash(page, &flash).await?;
+        }
+        Ok(self)
     }
 
     /// Passes a value to the target of a redirect, in the flash message.

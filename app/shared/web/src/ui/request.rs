@@ -5,6 +5,7 @@ use http::request::Parts;
 use leptos::prelude::{provide_context, use_context, with_context};
 
 use super::components::{ChosenFrame, PageToken, ShowsRefusal};
+use super::flash::ShownMessage;
 use super::path::parameter;
 use super::return_address::ReturnAddress;
 use super::site::Site;
@@ -17,6 +18,7 @@ pub struct FormBody(pub Bytes);
 pub(super) fn provide_site(site: &Site) {
     provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
+    provide_context(ShownMessage::default());
     provide_context(ChosenFrame::default());
     provide_context(site.clone());
     if let Some(address) = with_context(|parts: &Parts| ReturnAddress::from_query(site, parts.uri.query()?)).flatten() {

@@ -10,7 +10,8 @@ use postern_core::rules::{Features, SessionTimeouts};
 
 use super::components::{ChosenFrame, PageToken, ShowsRefusal};
 use super::document::{Document, to_html, tools};
-use super::error_page::ErrorPage;
+use super::errors::page::ErrorPage;
+use super::flash::ShownMessage;
 use super::link::OpenLinkPage;
 use super::path::Page;
 use super::site::{Assets, Script};
@@ -50,6 +51,7 @@ impl Samples {
         let html = Owner::default().with(|| {
             provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
             provide_context(ShowsRefusal::default());
+            provide_context(ShownMessage::default());
             provide_context(ChosenFrame::default());
             let document = Document {
                 portal: "Postern",

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use super::FormField;
 use super::components::{ButtonForm, ButtonLink, Card, CardPage, Heading};
 use super::flash::Outcome;
 use super::path::{Page, SIGN_OUT};
@@ -18,7 +19,7 @@ pub fn SignOutPage(
     #[prop(optional)]
     has_timed_out: bool,
     #[prop(default = SIGN_OUT)] action: &'static str,
-    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+    #[prop(optional)] hidden: Vec<(FormField, String)>,
 ) -> impl IntoView {
     let has_sign_out = address.is_some() || has_timed_out;
     let signed_in = address.map(|address| t!("gate-signed-in-as", address = address));
@@ -27,7 +28,7 @@ pub fn SignOutPage(
             <Heading title=t!("layout-sign-out") lede />
             <Card>
                 <p>{t!("sign-out-effect")}</p>
-                <ButtonForm action label=t!("layout-sign-out") hidden />
+                <ButtonForm repeatable=true action label=t!("layout-sign-out") hidden />
             </Card>
         }
         .into_any()

@@ -14,8 +14,8 @@ use postern_identity::i18n;
 use postern_identity::sessions::SessionState;
 
 use super::browser_nonce::NonceCookie;
-use super::error::UiError;
-use super::flash::{FlashMessage, NextPage};
+use super::errors::error::UiError;
+use super::flash::{FlashMessage, NextPage, ShownMessage};
 use super::path::Page;
 use super::site::{Site, site};
 use crate::session::{ActiveSession, SessionControl, StartSession, browser};
@@ -47,12 +47,21 @@ pub struct Visitor {
 }
 
 impl Visitor {
-    /// Resumes or starts the session, unless an earlier extractor of this request has done so.
+    /// Resumes or starts the session, unless an earlier extractor of this request has done so. For a page, this also
+    /// reads its flash message, in which the page's fields and frame look for a refused form.
     pub(super) async fn load(parts: &Parts, start: StartSession) -> Result<Self, UiError> {
-        match Self::current() {
-            Some(visitor) => Ok(visitor),
-            None => Ok(Self::from_session(Box::pin(ActiveSession::extract(parts, start)).await?)),
+        if let Some(visitor) = Self::current() {
+            return Ok(visitor);
         }
+
+        let visitor = Self::from_session(Box::pin(ActiveSession::extract(parts, start)).await?);
+        if parts.method.is_safe()
+            && NonceCookie::FLASH.read(visitor.site.is_https()).is_some()
+            && let Some(page) = Page::find(parts.uri.path())
+        {
+            Box::pin(visitor.read_flash(page)).await?;
+        }
+        Ok(visitor)
     }
 
     /// Builds a `Visitor` from `session`, and makes it the request's current visitor. The page is then rendered for
@@ -141,23 +150,13 @@ impl Visitor {
     /// Returns the flash message for `page`, or an empty message if there is none. A message that reports a success is
     /// removed, so that it is shown only once.
     ///
-    /// An unreadable message, such as an error that only another version of Postern knows, is treated as missing.
-    ///
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn flash(&self, page: Page) -> Result<FlashMessage, InternalError> {
-        let Some(nonce) = NonceCookie::FLASH.read(self.site.is_https()) else { return Ok(FlashMessage::default()) };
-        let found: Option<(Page, FlashMessage)> = match self.site.notes.get(&self.context, FLASH_KEY).await {
-            Err(error) if error.is_corruption() => {
-                tracing::debug!(%error, "ignored an unreadable flash message");
-                None
-            }
-            result => result?,
+        let message = match ShownMessage::get() {
+            Some(message) => FlashMessage::clone(&message),
+            None => self.read_flash(page).await?,
         };
-
-        let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
-        let message = message.filter(|it| it.nonce.as_ref().is_none_or(|expected| *expected == nonce));
-        let message = message.unwrap_or_default();
 
         if message.is_success() {
             let removed = if let Some(values) = message.form_values() {
@@ -169,6 +168,26 @@ impl Visitor {
             // Only log a failure, so that pages still work while the store refuses writes.
             metrics::best_effort("message", removed);
         }
+        Ok(message)
+    }
+
+    /// Reads the flash message for `page`, and [shows](FlashMessage::show) it. An unreadable message, such as an error
+    /// that only another version of Postern knows, is treated as missing.
+    async fn read_flash(&self, page: Page) -> Result<FlashMessage, InternalError> {
+        let Some(nonce) = NonceCookie::FLASH.read(self.site.is_https()) else { return Ok(FlashMessage::default()) };
+        let found: Option<(Page, FlashMessage)> = match self.site.notes.get(&self.context, FLASH_KEY).await {
+            Err(error) if error.is_corruption() => {
+                tracing::debug!(%error, "ignored an unreadable flash message");
+                None
+            }
+            result => result?,
+        };
+
+        let query = with_context(|parts: &Parts| parts.uri.query().map(str::to_owned)).flatten().unwrap_or_default();
+        let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
+        let message = message.filter(|it| it.nonce.as_ref().is_none_or(|expected| *expected == nonce));
+        let message = message.filter(|it| !it.is_about_another_object(&query)).unwrap_or_default();
+        message.clone().show();
         Ok(message)
     }
 

@@ -201,18 +201,3 @@ async fn seed_waits_for_the_passkey_unseen_and_a_second_tab_does_not_take_its_pl
     let list = browser.follow(response).await.text();
     assert!(list.contains("Token SECOND was added.") && !list.contains("FIRST"), "{list}");
 }
-
-#[tokio::test]
-async fn cancelled_step_up_returns_to_the_console() {
-    let app = TestApp::open(Backend::Embedded).await;
-    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
-
-    // Some pages of the console would ask a stale session for the passkey again, so a stale session returns to the
-    // overview instead.
-    for (secs, expected) in [(0, "/admin/groups/new"), (STALE_SECS, "/admin")] {
-        app.advance(secs);
-        let interrupted = browser.post_form("/forms/admin/groups/create", &[("name", "sales")]).await;
-        let challenge = browser.follow(interrupted).await;
-        assert_eq!(browser.submit(&challenge, "/forms/step-up/cancel", &[]).await.path, expected);
-    }
-}

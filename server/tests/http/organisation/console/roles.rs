@@ -203,17 +203,17 @@ const OCCASIONAL_FORMS: [&str; 9] = [
 ];
 
 /// A portal with people in every state, groups, applications and tokens.
-struct PopulatedConsole {
-    app: TestApp,
+pub struct PopulatedConsole {
+    pub app: TestApp,
     /// The browser in which Ada has verified her console passkey.
-    browser: Browser,
+    pub browser: Browser,
     role: Option<Role>,
     placeholders: [(&'static str, String); 4],
     _rules: NamedTempFile,
 }
 
 impl PopulatedConsole {
-    async fn open(role: Option<Role>) -> Self {
+    pub async fn open(role: Option<Role>) -> Self {
         let (app, rules) = flow::open(Backend::Embedded, &[]).await;
         FakeDirectory::connect(&app.services().organisation.directory, &[]);
         let admin = &app.services().organisation.management;
@@ -256,7 +256,7 @@ impl PopulatedConsole {
         Self { app, browser, role, placeholders, _rules: rules }
     }
 
-    fn fill_in(&self, text: &str) -> String {
+    pub fn fill_in(&self, text: &str) -> String {
         self.placeholders.iter().fold(text.to_owned(), |text, (name, value)| text.replace(name, value))
     }
 

@@ -4,4 +4,5 @@ pub mod api;
 mod invalid;
 mod markup;
 mod pasted;
+mod refill;
 mod refusals;

@@ -425,7 +425,6 @@ async fn check_email_only_account(app: &TestApp, collector: &mut ErrorCollector)
 
 async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
     let mut owner = Owner::sign_up(app, ADA).await;
-    let email = factor_id(&mut owner.browser, "email").await;
     let id = factor_id(&mut owner.browser, "totp").await;
     app.advance(31);
     let wrong = owner.phone.wrong_code_at(app.unix_time());
@@ -436,7 +435,6 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
             &[
                 ("/forms/account/rename", "name", &[("factor", &id), ("name", OVERLONG_NAME)]),
                 ("/forms/account/rename", "gone", &[("factor", "x"), ("name", "Phone")]),
-                ("/forms/account/rename", "email", &[("factor", &email), ("name", "Phone")]),
                 ("/forms/account/passkey", "missing", &[("answer", "")]),
                 ("/forms/account/passkey", "malformed", &[("answer", "{}")]),
                 ("/forms/account/remove", "gone", &[("factor", "x")]),

@@ -51,7 +51,7 @@ pub fn application_form(
         let fields = vec![("level", application.level.to_string()), ("fresh", NO_FRESHNESS_LIMIT.to_string())];
         view! { <Hidden fields />{radius_level()} }.into_any()
     } else {
-        let level = level_field(draft.level, None, |level| can_meet(coverage?, level));
+        let level = level_field("level".into(), draft.level, None, |level| can_meet(coverage?, level));
         let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
         view! { <div class="level-fields">{level}{fresh}</div> }.into_any()
     };

@@ -49,7 +49,7 @@ pub async fn reply(
     let candidates = Candidates::load(admin, &draft).await?;
     let status = if refusal.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
     if let Some(refusal) = refusal {
-        frame.flash = refusal.into();
+        frame.refuse(refusal);
     }
     let title = title(application, &draft);
     Ok(page_reply(title, view(frame, application, draft, candidates)).status(status))
@@ -73,7 +73,7 @@ pub fn view(frame: Frame, application: &ApplicationView, draft: Draft, candidate
     });
 
     let form = match draft.change {
-        ChangeKind::Rule => rule_form(&frame, application, draft, candidates),
+        ChangeKind::Rule => rule_form(application, draft, candidates),
         _ => application_form(application, draft, candidates, None),
     };
     view! {
@@ -84,12 +84,11 @@ pub fn view(frame: Frame, application: &ApplicationView, draft: Draft, candidate
     .into_any()
 }
 
-fn rule_form(frame: &Frame, application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
-    let refused = frame.flash.refusal_as() == Some(AdminRefusal::Invalid(Field::Path));
+fn rule_form(application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
     let label = t!("console-access-path");
     let hint = t!("console-access-path", "hint");
     let path = view! {
-        <TextField name="path" label hint value=draft.path.clone() maxlength=256 mono=true refused autocomplete="off" />
+        <TextField field="path" label hint value=draft.path.clone() maxlength=256 mono=true autocomplete="off" />
     };
 
     let legend = t!("console-access-groups-and-people");
@@ -122,7 +121,7 @@ fn admits_field(application: &ApplicationView, draft: &Draft) -> AnyView {
 
     let card = |(admits, value, label, hint): (RuleAudience, &str, String, String)| {
         let checked = draft.admits == Some(admits);
-        view! { <RadioCard name="admits" value=value.to_owned() label hints=vec![hint] checked /> }
+        view! { <RadioCard field="admits" value=value.to_owned() label hints=vec![hint] checked /> }
     };
 
     let cards = options.into_iter().map(card).collect_view();
@@ -133,8 +132,9 @@ fn level_fields(application: &ApplicationView, draft: &Draft) -> AnyView {
     let same = t!("console-access-same", name = application.name.as_str());
     let hints = vec![level_name(application.level)];
     let checked = draft.level == Some(INHERITED_LEVEL);
-    let first = view! { <RadioCard name="level" value=INHERITED_LEVEL.to_string() label=same.clone() hints checked /> };
-    let level = level_field(draft.level, Some(first.into_any()), |_| None);
+    let first =
+        view! { <RadioCard field="level" value=INHERITED_LEVEL.to_string() label=same.clone() hints checked /> };
+    let level = level_field("level".into(), draft.level, Some(first.into_any()), |_| None);
     view! { <div class="level-fields">{level}{fresh_field(draft, same)}</div> }.into_any()
 }
 
@@ -144,7 +144,7 @@ fn methods_field(draft: &Draft) -> AnyView {
     let methods = draft.method.iter().map(|method| (method.clone(), true));
     let methods = methods.chain(others.map(|method| (method.to_owned(), false)));
     let chip = |(method, checked): (String, bool)| {
-        view! { <CheckboxChip name="method" value=method.clone() label=method checked /> }
+        view! { <CheckboxChip field="method" value=method.clone() label=method checked /> }
     };
     let chips = methods.map(chip).collect_view();
     let hint = t!("console-access-methods", "hint");
@@ -164,5 +164,5 @@ fn position_field(application: &ApplicationView, draft: &Draft) -> Option<AnyVie
     let options: Vec<_> =
         labels.into_iter().enumerate().map(|(position, label)| (position.to_string(), label)).collect();
     let chosen = draft.position.unwrap_or(saved).to_string();
-    Some(view! { <Select name="position" label=t!("console-access-position") options chosen /> }.into_any())
+    Some(view! { <Select field="position" label=t!("console-access-position") options chosen /> }.into_any())
 }

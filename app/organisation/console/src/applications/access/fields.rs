@@ -22,42 +22,35 @@ const MAX_AGES: [Duration; 5] = [
     Duration::from_hours(7 * 24),
 ];
 
-/// Returns the fields `everyone`, `group` (repeated), `level` and `enrol` for a new application. After a refusal, they
-/// are filled in with the submitted values from `flash`.
-pub fn initial_fields(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
-    let level = flash.echoed("level").and_then(|level| level.parse().ok()).unwrap_or(DEFAULT_LEVEL);
+/// Returns the fields `everyone`, `group` (repeated), `level` and `enrol` of the `form` for a new application.
+pub fn initial_fields(form: &'static str, groups: Vec<GroupView>) -> AnyView {
     view! {
-        {initial_who(groups, flash)}
-        {level_field(Some(level), None, |_| None)}
-        <div class="for-level-3">{enrolment_field(flash)}</div>
+        {initial_who(form, groups)}
+        {level_field(FormField::new(form, "level"), Some(DEFAULT_LEVEL), None, |_| None)}
+        <div class="for-level-3">{enrolment_field(FormField::new(form, "enrol"))}</div>
     }
     .into_any()
 }
 
-/// Returns the checkbox `enrol`, which opens enrolment windows. It is never checked by default, because during a window
-/// somebody who has phished a code can add a passkey and reach level 3.
-pub fn enrolment_field(flash: &FlashMessage) -> AnyView {
-    let name = "enrol";
+/// Returns the checkbox that opens enrolment windows. It is never checked by default, because during a window somebody
+/// who has phished a code can add a passkey and reach level 3.
+pub fn enrolment_field(field: FormField) -> AnyView {
     let label = t!("console-access-enrol", days = EnrolmentWindow::DAYS);
-    let hint = t!("console-access-enrol", "hint");
-    let checked = flash.echoed(name).is_some_and(|value| !value.is_empty());
-    view! { <Checkbox name label hint checked /> }.into_any()
+    view! { <Checkbox field label hint=t!("console-access-enrol", "hint") /> }.into_any()
 }
 
 /// Like [`initial_fields`], but without a choice of level, because RADIUS supports only one.
-pub fn initial_radius_fields(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
+pub fn initial_radius_fields(form: &'static str, groups: Vec<GroupView>) -> AnyView {
     let fields = vec![("level", RADIUS_LEVEL.to_string())];
-    view! { {initial_who(groups, flash)}<Hidden fields />{radius_level()} }.into_any()
+    view! { {initial_who(form, groups)}<Hidden fields />{radius_level()} }.into_any()
 }
 
-fn initial_who(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
-    let chosen: Vec<String> = flash.echoed_values("group").filter(|name| !name.is_empty()).map(Into::into).collect();
-    let everyone = everyone_chip(flash.echoed("everyone").is_some_and(|value| !value.is_empty()));
+fn initial_who(form: &'static str, groups: Vec<GroupView>) -> AnyView {
+    let everyone = everyone_chip(FormField::new(form, "everyone"), false);
+    let field = FormField::new(form, "group");
     let legend = t!("console-access-who-can-open");
-    view! {
-        <GroupPicker name="group" legend hint=t!("console-access-initial-hint") groups chosen>{everyone}</GroupPicker>
-    }
-    .into_any()
+    view! { <GroupPicker field legend hint=t!("console-access-initial-hint") groups>{everyone}</GroupPicker> }
+        .into_any()
 }
 
 /// Parses the submitted values of [`initial_fields`] into `who` and `level`. If nobody was chosen, nobody is admitted.
@@ -127,7 +120,7 @@ pub fn who_fields(
 ) -> AnyView {
     let Candidates { groups, added, found } = candidates;
 
-    let mut chips = vec![everyone_chip(draft.everyone)];
+    let mut chips = vec![everyone_chip("everyone".into(), draft.everyone)];
     chips.extend(draft.domain.iter().map(|domain| domain_chip(domain, true)));
     for (position, entry) in draft.saved_who(application).iter().enumerate() {
         if let Ok(Member::Listed(AllowListEntry::Address(_)) | Member::Account(_)) | Err(_) = entry.parse::<Member>() {
@@ -143,16 +136,16 @@ pub fn who_fields(
 
     let search = search_field(found.is_some());
     let chosen = draft.group.clone();
-    let picker = view! { <GroupPicker name="group" legend hint groups chosen>{chips}{search}</GroupPicker> };
+    let picker = view! { <GroupPicker field="group" legend hint groups chosen>{chips}{search}</GroupPicker> };
     (picker, found.map(|people| search_results(draft, people))).into_any()
 }
 
-fn chip(name: &'static str, value: String, label: String, checked: bool) -> AnyView {
-    view! { <CheckboxChip name value label checked /> }.into_any()
+fn chip(field: impl Into<FormField>, value: String, label: String, checked: bool) -> AnyView {
+    view! { <CheckboxChip field value label checked /> }.into_any()
 }
 
-fn everyone_chip(checked: bool) -> AnyView {
-    chip("everyone", true.to_string(), t!("console-access-everyone"), checked)
+fn everyone_chip(field: FormField, checked: bool) -> AnyView {
+    chip(field, true.to_string(), t!("console-access-everyone"), checked)
 }
 
 fn domain_chip(domain: &str, checked: bool) -> AnyView {
@@ -166,7 +159,7 @@ fn search_field(is_open: bool) -> AnyView {
     view! {
         <details class="add-person" open=is_open>
             <summary><Icon name=IconName::Plus />{t!("console-access-add-person")}</summary>
-            <TextField name="search" label presence=Presence::Optional autocomplete="off">
+            <TextField field="search" label presence=Presence::Optional autocomplete="off">
                 <Submit label=t!("console-search") kind=Kind::Outlined />
             </TextField>
         </details>
@@ -185,17 +178,22 @@ fn search_results(draft: &Draft, people: AccountPage) -> AnyView {
     let domain = domain.map(|chip| view! { <Fieldset legend=t!("console-access-whole-domain")>{chip}</Fieldset> });
     let legend = t!("console-access-found", search = search);
     let unavailable: Vec<_> = draft.person.iter().map(|id| (id.clone(), t!("console-access-chosen"))).collect();
-    view! { {domain}<PersonPicker name="person" legend people is_multiple=true unavailable /> }.into_any()
+    view! { {domain}<PersonPicker field="person" legend people is_multiple=true unavailable /> }.into_any()
 }
 
 /// Renders the choice of level. `first` is an extra option to show before the three levels, and `detail` can return an
 /// extra line of text for each level.
-pub fn level_field(chosen: Option<u8>, first: Option<AnyView>, detail: impl Fn(u8) -> Option<String>) -> AnyView {
+pub fn level_field(
+    field: FormField,
+    chosen: Option<u8>,
+    first: Option<AnyView>,
+    detail: impl Fn(u8) -> Option<String>,
+) -> AnyView {
     let card = |(level, meaning): (u8, String)| {
         let hints: Vec<String> = [Some(meaning), detail(level)].into_iter().flatten().collect();
         let mark = view! { <LevelBars level /> }.into_any();
         let checked = chosen == Some(level);
-        view! { <RadioCard name="level" value=level.to_string() label=level_name(level) hints mark checked /> }
+        view! { <RadioCard field value=level.to_string() label=level_name(level) hints mark checked /> }
     };
     let meanings = [
         (level::EMAIL_CODE, t!("console-access-level", "email")),
@@ -229,6 +227,6 @@ pub fn fresh_field(draft: &Draft, unset: String) -> AnyView {
     let options: Vec<_> =
         std::iter::once((NO_FRESHNESS_LIMIT.to_string(), unset)).chain(max_ages.into_iter().map(option)).collect();
     let chosen = chosen.as_secs().to_string();
-    view! { <div class="inline-field"><Select name="fresh" label=t!("console-access-fresh") options chosen /></div> }
+    view! { <div class="inline-field"><Select field="fresh" label=t!("console-access-fresh") options chosen /></div> }
         .into_any()
 }

@@ -27,6 +27,7 @@ pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fie
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
+pub use words::{age, member_label};
 
 use postern_management::ApplicationView;
 

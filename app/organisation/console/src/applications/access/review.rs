@@ -3,17 +3,13 @@
 use std::time::Duration;
 
 use postern_admin::AdminError;
-use postern_applications::{InvalidField, PathRuleFields};
 use postern_management::{ChangeReport, LevelStart, ReviewedChange};
-use postern_web::ui::flash::{FlashContent, truncate_fields};
-use postern_web::ui::{RefusedForm, handle_refusal};
 
 use super::draft::{ChangeKind, Draft};
 use super::effects::Review;
 use super::fields::enrolment_field;
-use super::words::{announcement, who_names};
+use super::words::announcement;
 use super::{back_to, editor, effects, load_draft};
-use crate::applications::fields::yes_if_checked;
 use crate::applications::page::{can_change, parents};
 use crate::prelude::*;
 
@@ -26,7 +22,8 @@ const ON_DATE: &str = "date";
 const NOW: &str = "now";
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SaveAccess>(paths::APPLICATIONS).summary(summarize))
+    let save = tried_form::<SaveAccess>(PAGE).query(|form| form.draft.text().to_owned());
+    Router::new().route(PAGE.path(), get(load_page)).merge(save)
 }
 
 /// The title of the review page, and the label and style of the button that confirms the change.
@@ -77,9 +74,8 @@ async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
         }
         return editor::reply(&admin, frame, &application, draft.rebase(&application), Some(refusal)).await;
     }
-    // Drop a leftover error that belongs to another version of the settings. This can happen because a flash message is
-    // kept for a while.
-    if frame.flash.is_from(SaveAccess::PATH) && frame.flash.echoed("version") != Some(&draft.version) {
+    // The error of an earlier draft does not apply to this one, but the choices that were made with it still do.
+    if field!(SaveAccess.draft).submitted().is_some_and(|submitted| submitted != [draft.query()]) {
         frame.flash = FlashMessage::default();
     }
 
@@ -123,10 +119,13 @@ fn review_form(frame: &Frame, review: &Review) -> AnyView {
     let Question { label, kind, .. } = review.question();
     let title = if review.raises_level() { t!("console-access-when") } else { t!("console-access-at-once") };
     let start = review.raises_level().then(|| start_fields(frame, review));
-    let remind = remind_field(frame, review);
-    let enrol = review.impact.needs_passkeys().then(|| enrolment_field(&frame.flash));
-    let hidden =
-        vec![(field!(SaveAccess.draft), review.draft.query()), (field!(SaveAccess.digest), review.digest.clone())];
+    let remind = remind_field(review);
+    let enrol = review.impact.needs_passkeys().then(|| enrolment_field(field!(SaveAccess.enrol)));
+    let hidden = vec![
+        (field!(SaveAccess.id), review.before.id.clone()),
+        (field!(SaveAccess.draft), review.draft.query()),
+        (field!(SaveAccess.digest), review.digest.clone()),
+    ];
     let cancel = application_url(&review.before.id);
     view! {
         <Panel title is_padded=true>
@@ -137,48 +136,56 @@ fn review_form(frame: &Frame, review: &Review) -> AnyView {
 }
 
 fn start_fields(frame: &Frame, review: &Review) -> AnyView {
-    let name = field!(SaveAccess.start);
+    // A review that had no choice of start has submitted none.
+    let field = field!(SaveAccess.start);
+    let field = field.only_if(!field.value_or("").is_empty());
     let level = review.after.level;
     let announced = review.before.upcoming_level().filter(|upcoming| upcoming.level == level);
-    let is_later = match frame.flash.echoed(name) {
-        Some(start) => start != NOW,
-        None => announced.is_some() || review.impact.need_factor.total > 0,
-    };
+    let is_later = announced.is_some() || review.impact.need_factor.total > 0;
 
     let zone = i18n::time_zone();
     let suggested = announced.map_or(frame.now + NOTICE, |upcoming| upcoming.from);
-    let date = frame.entered(SaveAccess::PATH, field!(SaveAccess.date), &zone.iso_day(suggested));
+    let date = zone.iso_day(suggested);
     let label = t!("console-access-date", zone = zone.name());
-    let refused = frame.flash.refusal_as() == Some(AdminRefusal::InvalidApplication(InvalidField::LevelFrom));
     let date = view! {
-        <TextField name=field!(SaveAccess.date) label kind="date" value=date refused />
+        <TextField field=field!(SaveAccess.date) label kind="date" value=date />
     };
 
     let later = vec![t!("console-access-until-then", level = level)];
     let now = vec![t!("console-access-from-now", level = level, name = review.before.name.as_str())];
     view! {
         <div class="options start" role="radiogroup" aria-label=t!("console-access-when")>
-            <RadioCard name value=ON_DATE label=t!("console-access-on-date") hints=later checked=is_later>{date}</RadioCard>
-            <RadioCard name value=NOW label=t!("console-access-now") hints=now checked=!is_later />
+            <RadioCard field value=ON_DATE label=t!("console-access-on-date") hints=later checked=is_later>{date}</RadioCard>
+            <RadioCard field value=NOW label=t!("console-access-now") hints=now checked=!is_later />
         </div>
     }
     .into_any()
 }
 
-fn remind_field(frame: &Frame, review: &Review) -> Option<AnyView> {
+fn remind_field(review: &Review) -> Option<AnyView> {
     let people = &review.impact.need_factor;
     let label = match people.items.len() {
         0 => return None,
         count if count < people.total => t!("console-access-remind-first", count = count),
         count => t_count!("console-access-remind", count = count),
     };
-    let name = field!(SaveAccess.remind);
-    let checked = frame.flash.echoed(name).is_none_or(|value| !value.is_empty());
-    Some(view! { <Checkbox name label checked /> }.into_any())
+    let field = field!(SaveAccess.remind);
+    Some(view! { <Checkbox field label checked=true /> }.into_any())
 }
 
+/// Saves a draft, but only if its effect is still the one that the admin saw on the review page. `digest` identifies
+/// the change that the page showed.
 #[server(prefix = "/forms", endpoint = "admin/applications/access", protocol = HtmlForm<Console>)]
-async fn save_access(draft: Text, digest: Text, start: Text, date: Text, remind: Text, enrol: Text) -> UiResult {
+#[allow(unused_variables, reason = "`id` only keeps a refused form from the pages of other applications")]
+async fn save_access(
+    id: Text,
+    draft: Text,
+    digest: Text,
+    start: Text,
+    date: Text,
+    remind: Text,
+    enrol: Text,
+) -> UiResult {
     let admin: Management = extract_with_state(&SaveAccess::state()).await?;
 
     let draft = Draft::parse(draft.text()).ok_or(UiError::BadRequest)?;
@@ -188,82 +195,18 @@ async fn save_access(draft: Text, digest: Text, start: Text, date: Text, remind:
         _ => None,
     };
 
-    let echo = |version: &str| {
-        let fields = [
-            ("version", version),
-            ("start", start.text()),
-            ("date", date.text()),
-            ("remind", remind.text()),
-            ("enrol", enrol.text()),
-        ];
-        truncate_fields(fields.map(|(name, value)| (name.into(), value.to_owned())).into())
-    };
-
-    let refusal = match save(&admin, &draft, digest.text(), level_start, remind.is_checked(), enrol.is_checked()).await
-    {
-        Ok(report) => return Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&draft.id)),
-        // Somebody else has changed the settings. Go back to the review page, which reports the conflict and rebases
-        // the draft. The flash message keeps the submitted fields for the review of the rebased draft.
-        Err(AdminError::Refused(AdminRefusal::ApplicationChanged)) => {
-            let saved = admin.applications().get(&draft.id).await?.application;
-            let mut flash = FlashMessage::new(FlashContent::Empty, echo(&saved.settings.version()));
-            flash.form = Some(SaveAccess::PATH.to_owned());
-            return Ok(Reply::flash(flash, PAGE).with_query(&draft.query()));
-        }
-        Err(AdminError::Refused(refusal @ (AdminRefusal::Forbidden | AdminRefusal::NoApplication))) => {
-            return Err(refusal.into());
-        }
-        Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => refusal,
-        Err(error) => return Err(error.into()),
-    };
-
-    // The draft goes back to the page in the URL, because it can be too long for a field of the flash message.
-    let echoed = echo(&draft.version);
-    let form =
-        RefusedForm { path: SaveAccess::PATH.to_owned(), query: draft.query(), ..RefusedForm::for_page(PAGE, echoed) };
-    Ok(handle_refusal(&extract().await?, form, refusal.into()).await?)
-}
-
-async fn summarize(admin: Management, form: SaveAccess) -> UiResult<ActionSummary> {
-    let draft = Draft::parse(form.draft.text()).ok_or(UiError::BadRequest)?;
-    let application = admin.applications().get(&draft.id).await?.application;
-    let review = Review::load(&admin, &draft, &application).await?;
-    let Question { title, label, kind } = review.question();
-    let after = &review.after;
-
-    let mut summary = ActionSummary::new(label).detail(t!("console-app"), &after.name);
-    if matches!(draft.change, ChangeKind::Application | ChangeKind::Rule) {
-        let is_edited = |rule: &&PathRuleFields| draft.change == ChangeKind::Rule && rule.path == draft.path.trim();
-        let rule = after.settings.paths.iter().flatten().find(is_edited);
-        let level = rule.and_then(|rule| rule.level).unwrap_or(after.level);
-        summary =
-            summary.detail(t!("console-who"), who_names(after, rule).join(", ")).detail(t!("console-level"), level);
-    }
-
-    let date = if form.start.text() == ON_DATE { form.date.text() } else { "" };
-    summary = summary
-        .detail(t!("console-access-on-date"), date)
-        .detail(t!("console-access-reminders"), yes_if_checked(&form.remind))
-        .detail(t!("console-open-enrolment"), yes_if_checked(&form.enrol))
-        .consequence(title);
-    Ok(if kind == Kind::Danger { summary.destructive() } else { summary })
-}
-
-/// Saves a draft, but only if its effect is still the one that the admin saw on the review page. `digest` identifies
-/// the change that the page showed.
-async fn save(
-    admin: &Management,
-    draft: &Draft,
-    digest: &str,
-    start: Option<LevelStart<'_>>,
-    sends_reminders: bool,
-    opens_enrolment: bool,
-) -> Result<ChangeReport> {
     admin.require(ManageApplications)?;
     let application = admin.applications().get(&draft.id).await?.application;
-    let settings = draft.settings(admin, &application).await?;
-    let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders, opens_enrolment };
-    Box::pin(admin.applications().save_reviewed_change(&application.id, change)).await
+    let change = ReviewedChange {
+        settings: draft.settings(&admin, &application).await?,
+        version: &draft.version,
+        digest: digest.text(),
+        start: level_start,
+        sends_reminders: remind.is_checked(),
+        opens_enrolment: enrol.is_checked(),
+    };
+    let report = Box::pin(admin.applications().save_reviewed_change(&application.id, change)).await?;
+    Ok(done(paths::APPLICATION, describe_report(&report, draft.change)).for_id(&application.id))
 }
 
 fn describe_report(report: &ChangeReport, kind: ChangeKind) -> String {

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use postern_applications::rules::Member;
 use postern_applications::{PathRuleFields, UpcomingLevel};
+use postern_core::model::UserId;
 use postern_core::rules::AllowListEntry;
 use postern_identity::i18n::time;
 use postern_management::ApplicationView;
@@ -13,13 +14,16 @@ use crate::prelude::*;
 
 /// Describes an entry of a `who` list. An account is shown by its current email address.
 pub fn entry_label(application: &ApplicationView, entry: &str) -> String {
+    member_label(entry, |id| application.addresses.get(&id).cloned())
+}
+
+/// Names an entry of a `who` list. `address` finds the address of an account.
+pub fn member_label(entry: &str, address: impl Fn(UserId) -> Option<String>) -> String {
     match entry.parse::<Member>() {
         Ok(Member::Everyone) => t!("console-access-everyone"),
         Ok(Member::Group(name)) => name.to_string(),
         Ok(Member::Listed(AllowListEntry::Domain(domain))) => domain_label(&domain),
-        Ok(Member::Account(id)) => {
-            application.addresses.get(&id).cloned().unwrap_or_else(|| t!("console-access-deleted-account"))
-        }
+        Ok(Member::Account(id)) => address(id).unwrap_or_else(|| t!("console-access-deleted-account")),
         Ok(Member::Listed(AllowListEntry::Address(_))) | Err(_) => entry.to_owned(),
     }
 }

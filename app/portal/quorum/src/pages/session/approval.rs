@@ -25,7 +25,6 @@ pub fn approval_page(
         view! { <p>{embed(&t!("quorum-sign-in-to-approve", link = SLOT), link)}</p> }
     });
     let switches = holder.vault.map(|_| view! { <ShareSwitches /> });
-    let refused = !share.text().is_empty() && note.as_ref().is_some_and(|note| note.kind == NoteKind::Refused);
     let (lede, reason, status) =
         (what_is_asked(&progress), reason(&progress), status(&progress, t!("quorum-unchecked")));
 
@@ -34,7 +33,7 @@ pub fn approval_page(
             <Heading title=t!("quorum-approve-heading")>{lede}</Heading>
             <Note note />
             {warning}{reason}{guide}{people}{status}
-            <ApprovalForm id progress share refused vault=holder.vault />
+            <ApprovalForm id progress share vault=holder.vault />
         </CardWithRemarks>
     }
     .into_any()
@@ -110,13 +109,7 @@ fn what_is_asked(progress: &Progress) -> AnyView {
 }
 
 #[component]
-fn ApprovalForm(
-    id: QuorumId,
-    progress: Progress,
-    share: SecretText,
-    refused: bool,
-    vault: Option<VaultAccess>,
-) -> impl IntoView {
+fn ApprovalForm(id: QuorumId, progress: Progress, share: SecretText, vault: Option<VaultAccess>) -> impl IntoView {
     let Progress { redeal, requested_by, public_key, group_hash, .. } = progress;
     let consequence = match (redeal, requested_by) {
         (Some(redeal), _) => Some(
@@ -142,8 +135,8 @@ fn ApprovalForm(
         <hr />
         {consequence}
         <div class="decision">
-            <PostForm once=true action={action::<SubmitShare>(id)} class="stack">
-                <ShareControls labels share refused vault group_hash>
+            <PostForm action={action::<SubmitShare>(id)} class="stack">
+                <ShareControls labels share vault group_hash>
                     <EncryptionHelp recipient=public_key />
                 </ShareControls>
             </PostForm>
@@ -167,12 +160,12 @@ fn EncryptionHelp(recipient: String) -> impl IntoView {
                 copied=t!("quorum-copied")
                 not_copied=t!("quorum-not-copied")
             />
-            <TextArea label=t!("quorum-encrypt", "field") name=field!(SubmitShare.encrypted_share) mono=true />
+            <TextArea label=t!("quorum-encrypt", "field") field=field!(SubmitShare.encrypted_share) mono=true />
         </Disclosure>
     }
 }
 
 #[component]
 fn DeclineButton(id: QuorumId) -> impl IntoView {
-    view! { <ButtonForm once=true action={action::<Decline>(id)} label=t!("quorum-decline") kind=Kind::Outlined /> }
+    view! { <ButtonForm action={action::<Decline>(id)} label=t!("quorum-decline") kind=Kind::Outlined /> }
 }

@@ -232,7 +232,8 @@ async fn remove_new_share(share: SecretText) -> UiResult {
 
 /// Renders the request's page again, with the reason why one of its forms was refused.
 async fn refused(quorum: &Quorum, id: QuorumId, viewer: Option<Viewer>, error: UseCaseError) -> UiResult {
-    let FormError { note, status, .. } = FormError::from_use_case(error)?;
+    let error = FormError::from_use_case(error)?;
+    let (status, note) = (error.status, error.show());
     show_who_is_signed_in().await?;
     Ok(match quorum.progress(&id).await {
         Ok(progress) => reply(quorum, id, progress, viewer, Some(note)).await?.status(status),

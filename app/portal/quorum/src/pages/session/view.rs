@@ -91,7 +91,7 @@ fn requester_page(
     };
     let end = progress.can_end.then(|| {
         view! {
-            <PostForm once=true action={action::<EndSession>(id)}>
+            <PostForm action={action::<EndSession>(id)}>
                 {has_code.then(|| (t!("quorum-finished"), " "))}
                 <button type="submit" class="button quiet small">{t!("quorum-end")}</button>
             </PostForm>
@@ -125,7 +125,7 @@ fn signed_out_page(id: QuorumId, holder: Holder) -> AnyView {
 fn RedealForm(id: QuorumId) -> impl IntoView {
     view! {
         <p>{t!("quorum-redeal-text")}</p>
-        <ButtonForm once=true action={action::<ReplaceShares>(id)} label=t!("quorum-redeal") />
+        <ButtonForm action={action::<ReplaceShares>(id)} label=t!("quorum-redeal") />
     }
 }
 

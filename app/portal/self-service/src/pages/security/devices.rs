@@ -98,7 +98,7 @@ pub fn list_app_passwords(catalog: &Catalog, passwords: &[AppPassword]) -> Vec<L
 pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     let Access { current, expires_at, mut devices, mut trusted, app_passwords, offers_app_passwords } = access;
     let revoke_all = (trusted.len() > 1).then(|| {
-        view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
+        view! { <ButtonForm repeatable=true action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
     });
     let create = offers_app_passwords.then(|| {
         view! { <ButtonLink label=t!("app-password-create") href=Page::NEW_APP_PASSWORD.path() kind=Kind::Outlined /> }
@@ -150,7 +150,7 @@ pub fn device_row(
     let sign_out = (!is_current).then(|| {
         let hidden = vec![(field!(SignOutDevice.device), device.handle.to_string())];
         let described = t!("account-sign-out-label", device = &name, network = &device.network);
-        view! { <ButtonForm action=SignOutDevice::PATH label=t!("layout-sign-out") kind=Kind::Outlined hidden described /> }
+        view! { <ButtonForm repeatable=true action=SignOutDevice::PATH label=t!("layout-sign-out") kind=Kind::Outlined hidden described /> }
     });
 
     view! {
@@ -184,7 +184,7 @@ fn trusted_until(trusted: &TrustedBrowser) -> AnyView {
 fn revoke_trust_form(trusted: &TrustedBrowser) -> AnyView {
     let hidden = vec![(field!(RevokeTrust.browser), trusted.session.to_string())];
     let described = t!("account-revoke-trust-label", browser = browser_heading(&trusted.browser));
-    view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Outlined hidden described /> }
+    view! { <ButtonForm repeatable=true action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Outlined hidden described /> }
         .into_any()
 }
 
@@ -210,7 +210,7 @@ pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppP
         <li class="item">
             <ItemLabel icon=IconName::Terminal name=password.name badges facts applications />
             <div class="item-actions">
-                <ButtonForm once=true action=RemoveAppPassword::PATH label kind=Kind::Outlined hidden described />
+                <ButtonForm action=RemoveAppPassword::PATH label kind=Kind::Outlined hidden described />
             </div>
         </li>
     }

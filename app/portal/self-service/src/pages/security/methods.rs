@@ -14,7 +14,7 @@ use postern_web::ui::prelude::*;
 use super::PAGE;
 use crate::AccountPages;
 use crate::pages::confirm_token::confirmation_url;
-use crate::pages::flash::AccountOutcome;
+use crate::pages::flash::{AccountOutcome, AccountRefusal};
 use crate::pages::items::badge;
 use crate::pages::method::Method;
 use crate::paths;
@@ -57,15 +57,14 @@ async fn summarize_keep_factor(me: SignedIn, form: KeepFactor) -> UiResult<Actio
 }
 
 #[server(prefix = "/forms", endpoint = "account/approve-key", protocol = HtmlForm<Accounts>)]
-async fn approve_passkey(approval_code: Text) -> UiResult {
+#[allow(unused_variables, reason = "`key` only says in which row a refused code is shown again")]
+async fn approve_passkey(key: Text, approval_code: Text) -> UiResult {
     let me: SignedIn = extract().await?;
     let accounts = ApprovePasskey::state();
 
     match accounts.approve_passkey(&me.account, approval_code.text()).await {
         Ok(()) => Ok(AccountOutcome::KeyApproved.redirect()),
-        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => Ok(AccountOutcome::UnknownApprovalCode
-            .redirect()
-            .with(field!(ApprovePasskey.approval_code), approval_code.text())),
+        Err(UseCaseError::Refused(Refusal::NotEnrolled)) => Err(AccountRefusal::UnknownApprovalCode.into()),
         Err(error) => Err(error.into()),
     }
 }
@@ -99,15 +98,12 @@ pub fn Methods(
     };
     let email_facts = vec![view! { <Address address /> }.into_any(), email_role.into_any()];
 
-    // If an approval code was refused, put it back into the first approval form. Every form accepts the code of any
-    // passkey, so there is no way to tell which form it came from.
-    let mut refused_approval_code = flash.echoed(field!(ApprovePasskey.approval_code)).map(str::to_owned);
     let has_approved_key = methods.iter().any(Method::is_approved_passkey);
     let contact = support_contact(support.as_deref());
 
     let row = |method: &Method| {
         let approval = method.needs_approval().then(|| {
-            let form = has_approved_key.then(|| approval_form(method, refused_approval_code.take()));
+            let form = has_approved_key.then(|| approval_form(method));
             view! { <div class="key-approval"><p>{t!("recovery-needs-approval", contact = &contact)}</p>{form}</div> }
                 .into_any()
         });
@@ -191,22 +187,21 @@ fn approval_code(key: &Method) -> AnyView {
 
 /// Renders the form that approves a passkey. The owner has to type the approval code, so that nobody approves a passkey
 /// that they have never held.
-fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
-    let refused = refused_value.is_some();
+fn approval_form(key: &Method) -> AnyView {
+    let row = key.record.id.to_string();
+    let field = field!(ApprovePasskey.approval_code).in_row(field!(ApprovePasskey.key), &row);
     let id = format!("approval-code-{}", key.record.id);
     let described = format!("{}: {}", t!("recovery-approve"), key.record.name);
     view! {
-        <PostForm once=true action=ApprovePasskey::PATH>
+        <PostForm action=ApprovePasskey::PATH>
+            <input type="hidden" name=field!(ApprovePasskey.key) value=row />
             <TextField
                 label=t!("admin-approval-code")
-                name=field!(ApprovePasskey.approval_code)
+                field
                 id
-                value=refused_value.unwrap_or_default()
                 hint=t!("security-approve-hint")
                 autocomplete="off"
                 mono=true
-                refused
-                autofocus=refused
             >
                 <Submit label=t!("recovery-approve") kind=Kind::Outlined described />
             </TextField>
@@ -268,7 +263,7 @@ fn review_actions(method: &Method) -> AnyView {
     let hidden = vec![(field!(KeepFactor.factor), method.record.id.to_string())];
     view! {
         <div class="item-actions">
-            <ButtonForm once=true action=KeepFactor::PATH label=t!("recovery-keep") described kind=Kind::Outlined hidden />
+            <ButtonForm action=KeepFactor::PATH label=t!("recovery-keep") described kind=Kind::Outlined hidden />
             {method.remove_link()}
         </div>
     }

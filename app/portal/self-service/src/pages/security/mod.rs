@@ -218,7 +218,7 @@ fn codes_offer() -> AnyView {
         <section class="nudge">
             <Emblem icon=IconName::FileText />
             <div class="nudge-words"><h2>{t!("suggest-codes")}</h2><p class="quiet">{t!("suggest-codes", "text")}</p></div>
-            <div class="actions"><ButtonForm once=true action=NEW_RECOVERY_CODES label=t!("suggest-codes", "action") /></div>
+            <div class="actions"><ButtonForm action=NEW_RECOVERY_CODES label=t!("suggest-codes", "action") /></div>
         </section>
     }
     .into_any()
@@ -238,7 +238,7 @@ fn activation_prompt(InactiveCodes { created_at, set }: InactiveCodes, now: Time
 
 #[component]
 fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
-    let generate = |label| view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
+    let generate = |label| view! { <ButtonForm action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
 
     let row = if let Some(CodesLeft { left, total, created_at, inactive }) = codes {
         let name = t!("account-codes-left", count = left, total = total);

@@ -9,29 +9,6 @@ use postern_web::ui::prelude::*;
 
 use crate::hooks::hooks;
 
-/// View state for the email address form.
-#[derive(Clone, Debug, Default)]
-pub struct AddressForm {
-    /// The previous input, shown again after an error.
-    pub value: String,
-    /// The banner that reports the result of the last submission.
-    pub note: Option<NoteView>,
-    /// Whether the email address failed validation.
-    pub is_invalid: bool,
-}
-
-impl AddressForm {
-    /// Restores the submitted email address and any error from the flash message.
-    pub fn new(flash: &FlashMessage, now: Timestamp, wording: &dyn Wording) -> Self {
-        let input = flash.echoed("address");
-        Self {
-            value: input.unwrap_or_default().to_owned(),
-            note: flash.note(now, wording),
-            is_invalid: input.is_some() && flash.is_input_error(),
-        }
-    }
-}
-
 /// View state for a pending email code.
 #[derive(Clone, Debug)]
 pub struct SentCodeView {
@@ -49,8 +26,6 @@ pub struct SentCodeView {
     pub(crate) resend_in_secs: u64,
     /// The banner that reports an error or a resent code.
     pub note: Option<NoteView>,
-    /// Whether the entered code was rejected.
-    pub(crate) is_invalid: bool,
     /// Whether the code has expired or has no attempts left.
     pub(crate) needs_resend: bool,
 }
@@ -85,7 +60,6 @@ impl SentCodeView {
             expires_in_secs: now.secs_until(code.expires_at),
             resend_in_secs: now.secs_until(code.resend_at),
             note: note.or(info.map(NoteView::info)),
-            is_invalid: refusal.is_some_and(Refusal::is_input_error),
             needs_resend: matches!(refusal, Some(Refusal::NoPendingCode | Refusal::CodeVoid { .. })),
         }
     }
@@ -134,7 +108,7 @@ pub(crate) fn request_intro(usual: String) -> String {
 pub fn change_address_button(action: &str) -> AnyView {
     let action = action.to_owned();
     let described = t!("email-code-change", "label");
-    view! { <ButtonForm action label=t!("email-code-change") described kind=Kind::Quiet /> }.into_any()
+    view! { <ButtonForm repeatable=true action label=t!("email-code-change") described kind=Kind::Quiet /> }.into_any()
 }
 
 /// The email address input and its submit button.
@@ -143,8 +117,9 @@ pub fn AddressCard(
     /// The URL of the form handler that sends the code.
     #[prop(into)]
     send: String,
-    /// The previous input, and whether it was invalid.
-    form: AddressForm,
+    /// The address that the form suggests.
+    #[prop(optional)]
+    value: String,
     /// Overrides the default label of the address field.
     #[prop(default = t!("email-code-address"))]
     label: String,
@@ -152,18 +127,17 @@ pub fn AddressCard(
     #[prop(into)]
     hint: String,
 ) -> impl IntoView {
-    let AddressForm { value, is_invalid, .. } = form;
+    let field = FormField::of(&send, "address");
     view! {
         <Card>
-            <PostForm once=true action=send>
+            <PostForm action=send>
                 <TextField
                     label=label
-                    name="address"
+                    field
                     value
                     kind="email"
                     autocomplete="email"
                     hint=hint
-                    refused=is_invalid
                     autofocus=true
                 >
                     <Submit label=request_label(t!("email-code-send")) />
@@ -185,7 +159,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         Some(Delivery::NotSent { to }) => {
             let intro = request_intro(t!("challenge-email-goes-to", address = to));
             let label = request_label(t!("challenge-email-send"));
-            let card = view! { <Card><p>{intro}</p><ButtonForm once=true action=send label /></Card> };
+            let card = view! { <Card><p>{intro}</p><ButtonForm action=send label /></Card> };
             (request.state(&DefaultWording).note, card.into_any())
         }
         None => (None, ().into_any()),
@@ -223,9 +197,10 @@ pub fn CodeEntryCard(
         .map(|left| view! { <strong>{t!("email-code-attempts-left", count = left)}</strong> }.into_any());
     let recipients = may_be_withheld.then(|| view! { <p class="hint">{t!("email-code-help", "recipients")}</p> });
     let inbox = hooks().and_then(|hooks| hooks.inbox_panel(sent.expires_at, &verify));
+    let field = FormField::of(&verify, "code");
     let form = view! {
-        <PostForm once=true action=verify>
-            <CodeField label emailed=true refused=sent.is_invalid autofocus=true hint>
+        <PostForm action=verify>
+            <CodeField field label emailed=true autofocus=true hint>
                 <Submit label=t!("challenge-verify") />
             </CodeField>
         </PostForm>
@@ -257,7 +232,7 @@ fn resend_form(sent: &SentCodeView, action: String) -> AnyView {
     let wait =
         (secs > 0).then(|| view! { <p class="hint"><Countdown text=countdown!("email-code-resend-in") secs /></p> });
 
-    view! { <ButtonForm once=true action label=request_label(t!("email-code-resend")) kind />{wait} }.into_any()
+    view! { <ButtonForm action label=request_label(t!("email-code-resend")) kind />{wait} }.into_any()
 }
 
 /// Error messages for the email address form.

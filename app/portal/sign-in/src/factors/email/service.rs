@@ -64,7 +64,7 @@ impl EmailCodes {
         context.session.check_live(now)?;
 
         self.check_may_request_code(context, form, &to, now).await?;
-        let sends_key = tables::email_code_sends(context.session.handle);
+        let sends_key = tables::email_code_sends(context.session.handle, purpose);
         self.identity
             .backend
             .count(&sends_key, &RESEND_LIMIT, now)

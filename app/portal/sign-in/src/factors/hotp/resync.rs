@@ -65,12 +65,12 @@ fn ResyncPage(answer: AnswerState, back: Page) -> impl IntoView {
 /// The form for two consecutive codes, `code` and `next_code`.
 #[component]
 pub fn ResyncFields(action: &'static str, answer: AnswerState, autofocus: bool, kind: Kind) -> impl IntoView {
-    let refused = answer.is_invalid;
+    let [first, next] = ["code", field!(ResyncToken.next_code).name].map(|name| FormField::of(action, name));
     let hint = code_hint(&answer);
     view! {
-        <PostForm once=true validated_by=ValidatedBy::Browser action class="stack">
-            <CodeField label=t!("hotp-resync-first") id="first-code" refused autofocus />
-            <CodeField label=t!("hotp-resync-second") id="next-code" name=field!(ResyncToken.next_code) refused hint>
+        <PostForm validated_by=ValidatedBy::Browser action class="stack">
+            <CodeField label=t!("hotp-resync-first") id="first-code" field=first autofocus />
+            <CodeField label=t!("hotp-resync-second") id="next-code" field=next hint>
                 <Submit label=t!("hotp-resync-now") kind />
             </CodeField>
         </PostForm>

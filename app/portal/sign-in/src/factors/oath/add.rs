@@ -46,6 +46,8 @@ async fn begin_adding() -> UiResult {
     let me: SignedIn = extract().await?;
     let FormScope { kind, identity, .. } = BeginAdding::state();
 
+    identity.policy.authorize_enrolment(&me.account, me.state.user(), me.state.now)?;
+
     // A server function cannot be generic, so choose between HOTP and TOTP at run time.
     if kind == hotp::KIND {
         begin(&me, OathService::<hotp::Setting>::new(&identity)).await
@@ -134,7 +136,7 @@ fn start_card<S: OathSetting>(note: Option<NoteView>, label: String) -> AnyView 
         <CardPage>
             <Heading title={scan_message(&S::KIND).title} />
             <Note note />
-            <ButtonForm action={add_action::<S>()} label />
+            <ButtonForm repeatable=true action={add_action::<S>()} label />
             <div class="links">{other_methods()}</div>
         </CardPage>
     }

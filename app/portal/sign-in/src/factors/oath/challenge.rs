@@ -19,14 +19,15 @@ pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Messa
 
     let hint = code_hint(&answer);
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&request.choice.kind));
+    let [code, trust] = ["code", "trust"].map(|name| FormField::of(&request.action, name));
     let field = view! {
-        <CodeField label=label refused=answer.is_invalid autofocus=true hint=hint>
+        <CodeField field=code label=label autofocus=true hint=hint>
             <Submit label=t!("challenge-verify") />
         </CodeField>
     };
     let form = view! {
-        <PostForm once=true action=request.action>
-            <TrustBrowser days=request.trust_days />
+        <PostForm action=request.action>
+            <TrustBrowser field=trust days=request.trust_days />
             {with_demo_panel(field, panel)}
         </PostForm>
     };

@@ -86,11 +86,11 @@ pub fn CodeForm(
     children: Children,
 ) -> impl IntoView {
     let label = code_label(&kind);
-    let refused = answer.is_invalid;
+    let field = FormField::of(&action, "code");
     let autofocus = answer.note.is_some();
     let hint = code_hint(&answer).or(hint);
-    let field = view! { <CodeField label refused autofocus hint>{children()}</CodeField> };
+    let field = view! { <CodeField field label autofocus hint>{children()}</CodeField> };
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&kind));
 
-    view! { <PostForm once=true action>{with_demo_panel(field, panel)}</PostForm> }
+    view! { <PostForm action>{with_demo_panel(field, panel)}</PostForm> }
 }

@@ -35,9 +35,10 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         <ScriptNotes note origin=request.origin unsupported />
     };
 
+    let trust = FormField::of(&request.action, "trust");
     let form = view! {
         <CeremonyForm action=request.action options=request.key_options ceremony="get" credential=request.credential>
-            <TrustBrowser days=request.trust_days />
+            <TrustBrowser field=trust days=request.trust_days />
             <Submit label=t!("webauthn-challenge") icon=IconName::Key />
         </CeremonyForm>
     };

@@ -94,7 +94,7 @@ impl PasskeyService {
     ) -> Result<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
         let state = self.identity.sessions.load_state(context).await?;
-        self.identity.policy.authorize(OwnerAction::AddFactor, context, state.user(), state.now)?;
+        self.identity.policy.authorize_enrolment(context, state.user(), state.now)?;
 
         // Tell the browser about all existing passkeys, even suspended ones, so that the authenticator does not
         // overwrite one with the new passkey.

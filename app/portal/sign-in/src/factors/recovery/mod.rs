@@ -88,15 +88,15 @@ impl FactorModule for RecoveryModule {
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         let answer = request.state(&RecoveryWording);
         let attempts_hint = code_hint(&answer).map(|hint| view! { <p class="hint">{hint}</p> });
+        let field = FormField::of(&request.action, "code");
         let form = view! {
-            <PostForm once=true action=request.action class="stacked-form">
+            <PostForm action=request.action class="stacked-form">
                 <TextField
                     label=t!("recovery-codes-label-name")
-                    name="code"
+                    field
                     autocomplete="off"
                     maxlength=MAX_PASTED_CHARS
                     mono=true
-                    refused=answer.is_invalid
                     autofocus=true
                 >
                     <Submit label=t!("challenge-verify") />

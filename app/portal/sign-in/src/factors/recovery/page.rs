@@ -123,8 +123,7 @@ fn RecoveryCodesPage(
 /// replaces the old codes.
 pub fn activation_form(set: FactorId, kind: Kind) -> AnyView {
     let hidden = vec![(field!(ActivateCodes.set), set.to_string())];
-    view! { <ButtonForm once=true action=ActivateCodes::PATH label=t!("recovery-codes-saved") kind hidden /> }
-        .into_any()
+    view! { <ButtonForm action=ActivateCodes::PATH label=t!("recovery-codes-saved") kind hidden /> }.into_any()
 }
 
 /// Lists recovery codes, with copy, download and print buttons. The downloaded file contains the text of the elements

@@ -90,7 +90,7 @@ fn entry(code: &DemoCode, issuer: &str, reload_in: Option<u64>) -> AnyView {
     let account = format!("{} \u{b7} {algorithm}", code.account.expose());
 
     let button = |action: &'static str, field, kind, label: String, described: String| {
-        view! { <ButtonForm action label described kind hidden=vec![(field, code.factor.to_string())] /> }
+        view! { <ButtonForm repeatable=true action label described kind hidden=vec![(field, code.factor.to_string())] /> }
     };
     let press = ring.is_none().then(|| {
         let described = t!("demo-authenticator-press-label", issuer = issuer, account = &account);

@@ -63,7 +63,7 @@ pub fn panel(is_sign_in: bool) -> Option<DemoKeyPanel> {
     let content = view! {
         <DemoPanel title=t!("demo-key")>
             <p class="quiet small">{t!("demo-key", "text")}</p>
-            <ButtonForm once=true action label=t!("demo-key", "use") kind />
+            <ButtonForm action label=t!("demo-key", "use") kind />
         </DemoPanel>
     };
     Some(DemoKeyPanel { view: content.into_any(), is_only_key })

@@ -25,7 +25,7 @@ pub fn panel(expires_at: Timestamp, action: String) -> Option<AnyView> {
         <DemoPanel title=t!("demo-inbox")>
             <p class="quiet small">{subject}</p>
             <p>{digits}</p>
-            <ButtonForm once=true action label=t!("demo-use-code") kind=Kind::Outlined hidden=vec![("code", code)] />
+            <ButtonForm action label=t!("demo-use-code") kind=Kind::Outlined hidden=vec![("code".into(), code)] />
         </DemoPanel>
     };
     Some(panel.into_any())

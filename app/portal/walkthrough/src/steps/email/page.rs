@@ -7,7 +7,7 @@ use postern_core::model::EmailAddress;
 use postern_identity::email::CodeForm;
 use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{
-    AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView, change_address_button,
+    AddressCard, AddressWording, CodeEntryCard, SentCodeView, change_address_button,
 };
 use postern_sign_in::factors::email::{
     self, EmailCode, EmailCodes, ResendCode, SendCode, UseAnotherAddress, VerifyCode,
@@ -128,15 +128,13 @@ pub fn EmailCodePage(
         }
         _ => {
             let lede = if demo_address.is_some() { t!("email-code-demo") } else { t!("email-code-ask-intro") };
-            let mut form = AddressForm::new(&flash, now, &AddressWording);
-            if !edits_address {
-                form.value = demo_address.unwrap_or_default();
-            }
+            let note = flash.note(now, &AddressWording);
+            let value = demo_address.filter(|_| !edits_address).unwrap_or_default();
 
             view! {
                 <Heading title=t!("email-code-ask-heading") lede />
-                <Note note=form.note.clone() />
-                <AddressCard send={action::<SendCode>(SCOPE)} form hint=t!("email-code-address-hint") />
+                <Note note />
+                <AddressCard send={action::<SendCode>(SCOPE)} value hint=t!("email-code-address-hint") />
             }
             .into_any()
         }
@@ -154,8 +152,8 @@ fn verified_address(verified: Verified, note: Option<NoteView>, next: Option<Nex
         <Note note />
         <VerifiedStep diagram target findings=None summary=t!("email-code-manage") open>
             <div class="actions">
-                <ButtonForm once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
-                <ButtonForm action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
+                <ButtonForm action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
+                <ButtonForm repeatable=true action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
             </div>
         </VerifiedStep>
     }

@@ -46,51 +46,27 @@ pub fn StepLayout(
 
 /// The form that starts an enrolment. `children` are the TOTP- or HOTP-specific fields.
 #[component]
-pub fn SettingsCard(
-    page: PageState,
-    action: &'static str,
-    summary: String,
-    /// Whether any field in `children` has a non-default value.
-    is_customized: bool,
-    children: Children,
-) -> impl IntoView {
-    let algorithm = page.flash.echoed("algorithm").and_then(Algorithm::from_name).unwrap_or_default();
-    let digits = page.flash.echoed("digits").and_then(|digits| digits.parse().ok()).unwrap_or(6);
-    let is_open = is_customized || page.bad_setting().is_some() || algorithm != Algorithm::default() || digits != 6;
-    let algorithms = Algorithm::iter()
-        .map(|option| radio("algorithm", option.name().to_owned(), option == algorithm))
-        .collect_view();
-    let lengths = [6, 8].map(|option: u8| radio("digits", option.to_string(), option == digits)).collect_view();
+pub fn SettingsCard(action: &'static str, summary: String, children: Children) -> impl IntoView {
+    let [algorithm, digits] = ["algorithm", "digits"].map(|name| FormField::of(action, name));
+    let option = |value: &str| (value.to_owned(), value.to_owned());
+    let algorithms = Algorithm::iter().map(|algorithm| option(algorithm.name())).collect();
+    let lengths = ["6", "8"].map(option).into();
+    let is_open = algorithm.submitted().is_some();
 
     view! {
         <Card>
-            <PostForm action=action class="stack">
+            <PostForm repeatable=true action=action class="stack">
                 <Submit label=t!("oath-show") />
                 <Disclosure summary=summary open=is_open>
                     <p class="quiet">{t!("oath-advanced-warning")}</p>
                     <div class="settings">
-                        <fieldset>
-                            <legend>{t!("oath-algorithm")}</legend>
-                            <div class="choices">{algorithms}</div>
-                        </fieldset>
-                        <fieldset>
-                            <legend>{t!("oath-digits")}</legend>
-                            <div class="choices">{lengths}</div>
-                        </fieldset>
+                        <RadioButtons field=algorithm legend=t!("oath-algorithm") options=algorithms chosen=Algorithm::default().name() />
+                        <RadioButtons field=digits legend=t!("oath-digits") options=lengths chosen="6" />
                         {children()}
                     </div>
                 </Disclosure>
             </PostForm>
         </Card>
-    }
-}
-
-fn radio(name: &'static str, value: String, checked: bool) -> impl IntoView {
-    view! {
-        <label class="choice">
-            <input type="radio" name=name value=value.clone() checked=checked />
-            <span>{value}</span>
-        </label>
     }
 }
 
@@ -135,7 +111,7 @@ pub fn EnrolmentCard<S: OathSetting>(
             <Disclosure summary=t!("oath-restart") open=needs_new_setting>
                 <p class="quiet"><Countdown text=countdown!("oath-key-expires") secs=expires_in_secs /></p>
                 <p class="quiet">{t!("oath-restart-text")}</p>
-                <ButtonForm action={action::<StartOver>(S::KIND)} label=t!("oath-start-over") kind=Kind::Outlined />
+                <ButtonForm repeatable=true action={action::<StartOver>(S::KIND)} label=t!("oath-start-over") kind=Kind::Outlined />
             </Disclosure>
         </Card>
     }
@@ -176,12 +152,7 @@ pub fn ConfirmedCard(
     };
 
     let manage = match name {
-        Some(name) => {
-            let field = field!(Rename.name);
-            let value = page.value(field, name);
-            let refused = page.flash.echoed(field).is_some();
-            view! { <ManageForms kind=page.kind value refused remove_label /> }.into_any()
-        }
+        Some(name) => view! { <ManageForms kind=page.kind value=name remove_label /> }.into_any(),
         // With several factors of this kind, link to the account's security page, which can rename or remove each.
         None => view! { <p><ButtonLink label=t!("oath-change") href=Page::SECURITY.path() kind=Kind::Outlined /></p> }
             .into_any(),
@@ -219,21 +190,21 @@ pub fn FactorFacts(
 
 /// The rename and remove forms, shown when exactly one factor is enrolled.
 #[component]
-fn ManageForms(kind: FactorKind, value: String, refused: bool, remove_label: String) -> impl IntoView {
+fn ManageForms(kind: FactorKind, value: String, remove_label: String) -> impl IntoView {
     let rename = action::<Rename>(&kind);
     let remove = action::<Remove>(&kind);
-    let name = field!(Rename.name);
+    let field = field!(Rename.name);
     view! {
-        <Disclosure summary=t!("manage-rename") open=refused>
-            <PostForm once=true action=rename>
-                <TextField label=t!("manage-new-name") name value maxlength=40 refused autofocus=refused>
+        <Disclosure summary=t!("manage-rename") open=field.submitted().is_some()>
+            <PostForm action=rename>
+                <TextField label=t!("manage-new-name") field value maxlength=40>
                     <Submit label=t!("manage-save-name") kind=Kind::Outlined />
                 </TextField>
             </PostForm>
         </Disclosure>
         <Disclosure summary=t!("manage-remove")>
             <p class="quiet">{t!("oath-remove-text")}</p>
-            <ButtonForm once=true action=remove label=remove_label kind=Kind::Danger />
+            <ButtonForm action=remove label=remove_label kind=Kind::Danger />
         </Disclosure>
     }
 }

@@ -63,7 +63,7 @@ impl OathStep for Setting {
         let layout = page.clone();
         let (title, lede, card) = match status {
             HotpStatus::None => {
-                (t!("hotp-label-set-up"), t!("step-hotp", "summary"), view! { <Settings page /> }.into_any())
+                (t!("hotp-label-set-up"), t!("step-hotp", "summary"), view! { <Settings /> }.into_any())
             }
             HotpStatus::Pending(enrolment) => {
                 let is_ahead = matches!(page.hint(), Some(Hint::Counter { app_at, expected }) if app_at >= expected);
@@ -127,24 +127,17 @@ pub(super) async fn resync(code: SecretText, next_code: SecretText) -> UiResult 
 }
 
 #[component]
-fn Settings(page: PageState) -> impl IntoView {
+fn Settings() -> impl IntoView {
     let Setting { initial_count, resync_threshold, .. } = Setting::default();
-    let mut is_customized = false;
-
-    let mut number = |name: &str, setting, default: u64, maxlength, (label, hint): (String, String)| {
-        let value = page.value(name, default);
-        let refused = page.bad_setting() == Some(setting);
-        is_customized |= value != default.to_string();
-        view! { <TextField label name value inputmode="numeric" maxlength hint refused /> }
+    let number = |field: FormField, default: u64, maxlength, (label, hint): (String, String)| {
+        view! { <TextField field label value=default.to_string() inputmode="numeric" maxlength hint /> }
     };
 
-    let texts = (t!("hotp-counter"), t!("hotp-counter-hint"));
-    let counter = number(field!(Begin.counter), RequestField::InitialCount, initial_count, 20, texts);
+    let counter = number(field!(Begin.counter), initial_count, 20, (t!("hotp-counter"), t!("hotp-counter-hint")));
     let texts = (t!("hotp-look-ahead"), t!("hotp-look-ahead-hint"));
-    let look_ahead = number(field!(Begin.look_ahead), RequestField::ResyncThreshold, resync_threshold, 4, texts);
+    let look_ahead = number(field!(Begin.look_ahead), resync_threshold, 4, texts);
 
-    let summary = t!("hotp-advanced");
-    view! { <SettingsCard page action=Begin::PATH summary is_customized>{counter}{look_ahead}</SettingsCard> }
+    view! { <SettingsCard action=Begin::PATH summary=t!("hotp-advanced")>{counter}{look_ahead}</SettingsCard> }
 }
 
 /// The form that resynchronises an HOTP token's counter from two consecutive codes (RFC 4226 §7.4).

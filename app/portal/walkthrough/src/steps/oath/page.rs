@@ -1,7 +1,7 @@
 //! The routes and page-loading code that `/totp` and `/hotp` share.
 
 use postern_core::engine::Result;
-use postern_core::model::{FactorState, Hint, NextAttempt, RequestField};
+use postern_core::model::{FactorState, Hint, NextAttempt};
 use postern_sign_in::factors::oath::{Check, FormScope, OathService, OathSetting, SCRIPTS, Status, add_page};
 use postern_web::ui::factor::AnswerState;
 use postern_web::ui::prelude::*;
@@ -59,16 +59,6 @@ pub struct PageState {
 }
 
 impl PageState {
-    /// Returns the previously submitted value of `field`, or `default`.
-    pub fn value(&self, field: &str, default: impl ToString) -> String {
-        self.flash.echoed(field).map_or_else(|| default.to_string(), str::to_owned)
-    }
-
-    /// Returns the name of the field that failed validation.
-    pub fn bad_setting(&self) -> Option<RequestField> {
-        if let Refusal::BadSetting(field) = self.flash.refusal()? { Some(*field) } else { None }
-    }
-
     /// Returns the likely cause of a wrong code during enrolment.
     pub fn hint(&self) -> Option<&Hint> {
         if let Refusal::Wrong { hint, .. } = self.flash.refusal()? { hint.as_ref() } else { None }

@@ -52,7 +52,7 @@ impl OathStep for Setting {
         let layout = page.clone();
         let (title, lede, card) = match status {
             TotpStatus::None => {
-                (t!("totp-label-set-up"), t!("step-totp", "summary"), view! { <Settings page /> }.into_any())
+                (t!("totp-label-set-up"), t!("step-totp", "summary"), view! { <Settings /> }.into_any())
             }
             TotpStatus::Pending(enrolment) => {
                 let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };
@@ -94,16 +94,12 @@ async fn begin(algorithm: Text, digits: Text, period: Text) -> UiResult {
 }
 
 #[component]
-fn Settings(page: PageState) -> impl IntoView {
-    let name = field!(Begin.period);
-    let default = Setting::default().period.to_string();
-    let value = page.value(name, &default);
-    let refused = page.bad_setting().is_some();
-    let summary = t!("totp-advanced");
+fn Settings() -> impl IntoView {
+    let value = Setting::default().period.to_string();
     let hint = t!("totp-interval-hint");
     view! {
-        <SettingsCard page action=Begin::PATH summary is_customized={value != default}>
-            <TextField label=t!("totp-interval") name value inputmode="numeric" maxlength=4 hint refused />
+        <SettingsCard action=Begin::PATH summary=t!("totp-advanced")>
+            <TextField field=field!(Begin.period) label=t!("totp-interval") value inputmode="numeric" maxlength=4 hint />
         </SettingsCard>
     }
 }

@@ -1,6 +1,5 @@
 //! The form handlers of `/passkeys`, which register, verify, rename and remove passkeys.
 
-use postern_core::assurance::OwnerAction;
 use postern_core::factor::passkey::{AuthenticationResponse, KIND, RegistrationResponse};
 use postern_identity::accounts::checked_name;
 use postern_sign_in::factors::passkey::{CeremonyForm, PasskeyService, parse_id};
@@ -22,8 +21,10 @@ pub(super) async fn register(name: Text, answer: SecretText) -> UiResult {
     let name = name.optional().map(checked_name).transpose()?;
     // The browser sends an empty `answer` if the user must re-authenticate before adding a passkey. Authorise first, so
     // that the user is asked to re-authenticate instead of seeing a validation error.
-    let state = visitor.state().await?;
-    identity.policy.authorize(OwnerAction::AddFactor, &visitor.context, state.user(), state.now)?;
+    if answer.optional().is_none() {
+        let state = visitor.state().await?;
+        identity.policy.authorize_enrolment(&visitor.context, state.user(), state.now)?;
+    }
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = keys.finish_registration(&visitor.context, &answer, name.as_deref()).await?;
     if visitor.context.is_signed_in() {

@@ -24,18 +24,18 @@ impl KeyList {
     }
 
     pub fn render(self) -> AnyView {
-        let Self { keys, max_keys, flash, approval_codes } = self;
+        let Self { keys, max_keys, approval_codes, .. } = self;
         let count = keys.len();
 
         let card = |key: EnrolledPasskey| {
             let approval_code = approval_codes.get(&key.record.id).cloned();
-            key_card(key, approval_code, &flash)
+            key_card(key, approval_code)
         };
         let cards = keys.into_iter().map(card).collect_view();
         let list = (count > 0).then(|| view! { <ul class="keys" aria-label=t!("webauthn-list")>{cards}</ul> });
 
         let registration = if count < max_keys {
-            new_key_form(count, rejected_name(&flash, None)).into_any()
+            new_key_form(count).into_any()
         } else {
             view! { <p class="quiet">{t!("refusal-too-many-keys", "text")}</p> }.into_any()
         };
@@ -43,27 +43,17 @@ impl KeyList {
     }
 }
 
-/// Returns the passkey name that has just failed validation, so that the form can show it again. `id` is the passkey
-/// being renamed, or `None` on the registration form.
-fn rejected_name(flash: &FlashMessage, id: Option<&str>) -> Option<String> {
-    let applies = matches!(flash.refusal(), Some(Refusal::BadSetting(_))) && flash.echoed(field!(Rename.key)) == id;
-    flash.echoed(field!(Rename.name)).filter(|_| applies).map(str::to_owned)
-}
-
 /// Renders the passkey registration form. `count` is the number of passkeys that the user already has.
-fn new_key_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
-    let refused = rejected_name.is_some();
+fn new_key_form(count: usize) -> impl IntoView {
+    let field = field!(Register.name);
     let fields = view! {
         <TextField
             label=t!("webauthn-name")
-            name=field!(Register.name)
-            value=rejected_name.unwrap_or_default()
+            field
             autocomplete="off"
             maxlength=40
             hint=t!("webauthn-name-hint")
             presence=Presence::Optional
-            refused
-            autofocus=refused
         />
         <WithoutPasskey />
         <div>
@@ -74,7 +64,7 @@ fn new_key_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
     let content = if count == 0 {
         view! { <Card>{fields}<p class="quiet">{t!("webauthn-kinds")}</p></Card> }.into_any()
     } else {
-        let open = count == 1 || refused;
+        let open = count == 1 || field.submitted().is_some();
         view! { <Disclosure summary=t!("webauthn-register-another") open>{fields}</Disclosure> }.into_any()
     };
 
@@ -84,11 +74,7 @@ fn new_key_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
     }
 }
 
-fn key_card(
-    EnrolledPasskey { record, state }: EnrolledPasskey,
-    approval_code: Option<String>,
-    flash: &FlashMessage,
-) -> impl IntoView + use<> {
+fn key_card(EnrolledPasskey { record, state }: EnrolledPasskey, approval_code: Option<String>) -> impl IntoView {
     let id = record.id;
     let name = record.name;
     let added = record.added_at;
@@ -101,9 +87,8 @@ fn key_card(
         .discoverable
         .map(|is_passkey| if is_passkey { t!("webauthn-signs-in-alone") } else { t!("webauthn-second-factor-only") });
 
-    let rejected = rejected_name(flash, Some(&id.to_string()));
-    let refused = rejected.is_some();
-    let name_input = rejected.unwrap_or_else(|| name.clone());
+    let field = field!(Rename.name).in_row(field!(Rename.key), &id.to_string());
+    let value = name.clone();
     let rename_label = t!("webauthn-save-name-label", key = &name);
     let remove_label = t!("webauthn-remove-now-label", key = &name);
 
@@ -121,18 +106,16 @@ fn key_card(
                     {approval_code.map(|code| view! { <Fact name=t!("admin-approval-code")><code>{code}</code></Fact> })}
                     {usage.map(|usage| view! { <Fact name=t!("webauthn-use")>{usage}</Fact> })}
                 </Facts>
-                <Disclosure summary=t!("manage-rename") open=refused>
-                    <PostForm once=true action=Rename::PATH>
+                <Disclosure summary=t!("manage-rename") open=field.submitted().is_some()>
+                    <PostForm action=Rename::PATH>
                         <input type="hidden" name=field!(Rename.key) value=id.to_string() />
                         <TextField
                             label=t!("manage-new-name")
-                            name=field!(Rename.name)
+                            field
                             id=format!("name-{id}")
-                            value=name_input
+                            value
                             autocomplete="off"
                             maxlength=40
-                            refused
-                            autofocus=refused
                         >
                             <Submit label=t!("manage-save-name") kind=Kind::Outlined described=rename_label />
                         </TextField>
@@ -141,7 +124,6 @@ fn key_card(
                 <Disclosure summary=t!("manage-remove")>
                     <p class="quiet">{t!("webauthn-remove-text")}</p>
                     <ButtonForm
-                        once=true
                         action=Remove::PATH
                         label=t!("webauthn-remove-now")
                         kind=Kind::Danger

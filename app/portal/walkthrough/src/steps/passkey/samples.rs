@@ -44,19 +44,15 @@ fn key_list(count: u8, used: u8, aaguid: [u8; 16], flash: FlashMessage) -> KeyLi
 fn account_pages(samples: &mut Samples) {
     use StepState::{Closed, Next, Passed};
 
-    let invalid_name = || FlashMessage::from(Refusal::BadSetting(RequestField::Name)).with("name", "x".repeat(50));
-
     for (name, count, used, flash) in [
         ("empty", 0, 0, FlashMessage::default()),
-        ("empty-name", 0, 0, invalid_name()),
+        ("empty-name", 0, 0, Refusal::BadSetting(RequestField::Name).into()),
         ("empty-already", 0, 0, Refusal::AlreadyEnrolled.into()),
         ("registered", 1, 0, Outcome::KeyAdded.into()),
         ("passed", 1, 1, Outcome::KeyVerified.into()),
         ("two", 2, 1, Outcome::Removed.into()),
         ("cloned", 2, 1, Refusal::Cloned { factor: id(1) }.into()),
         ("throttled", 1, 1, FlashMessage::default()),
-        ("rename", 2, 1, invalid_name().with("key", id(2).to_string())),
-        ("name", 2, 1, invalid_name()),
         ("full", 20, 20, Refusal::TooManyCredentials.into()),
     ] {
         let mut steps = steps_with(Passed, if name == "two" { Next } else { Passed }, Closed);

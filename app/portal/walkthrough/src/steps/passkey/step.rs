@@ -119,7 +119,7 @@ fn demo_key_option(kind: Kind) -> AnyView {
             <Emblem icon=IconName::Key />
             <h2>{t!("demo-key")}</h2>
             <p class="quiet">{t!("demo-key", "text")}</p>
-            <ButtonForm once=true action=UseDemoKey::PATH label=t!("demo-key", "use") kind />
+            <ButtonForm action=UseDemoKey::PATH label=t!("demo-key", "use") kind />
         </section>
     }
     .into_any()

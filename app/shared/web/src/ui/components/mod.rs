@@ -1,7 +1,8 @@
-//! Presentational components with plain props: none uses a store or a clock.
+//! Presentational components with plain props: none uses a store.
 
 mod copy;
 mod factor_label;
+mod fields;
 mod form;
 mod frame;
 mod icon;
@@ -17,6 +18,7 @@ mod topic;
 
 pub use copy::*;
 pub use factor_label::*;
+pub use fields::*;
 pub use form::*;
 pub use frame::*;
 pub use icon::*;

@@ -7,13 +7,13 @@ use leptos::prelude::*;
 use postern_identity::i18n;
 use sha2::{Digest, Sha256};
 
-use super::components::{Kind, Mark, NoScript};
-use super::document::to_html;
-use super::link::{self, PasteForm};
-use super::path::Page;
-use super::reply::Reply;
-use super::return_address::FRAGMENT_SCRIPT;
-use super::site::Site;
+use crate::ui::components::{Kind, Mark, NoScript};
+use crate::ui::document::to_html;
+use crate::ui::link::{self, PasteForm};
+use crate::ui::path::Page;
+use crate::ui::reply::Reply;
+use crate::ui::return_address::FRAGMENT_SCRIPT;
+use crate::ui::site::Site;
 
 /// The inline stylesheet. Other hosts do not serve the portal's assets.
 const STYLE: &str = include_str!("notice.css");

@@ -10,15 +10,15 @@ use postern_core::model::Refusal;
 use postern_core::rules::{SESSION_LIFETIME, SessionTimeouts};
 use postern_identity::i18n::{Message, SLOT, time};
 
-use super::components::{ButtonForm, ButtonLink, CardPage, Emblem, Heading, IconName, Kind, embed};
-use super::document::render_document;
 use super::error::UiError;
-use super::flash::FormRefusal;
-use super::path::{self, BEGIN_SESSION, Page};
-use super::reply::Reply;
-use super::return_address::{ReturnAddress, return_application};
-use super::site::{Site, site};
 use crate::api::{InternalErrorKind, InternalErrorReport};
+use crate::ui::components::{ButtonForm, ButtonLink, CardPage, Emblem, Heading, IconName, Kind, embed};
+use crate::ui::document::render_document;
+use crate::ui::flash::FormRefusal;
+use crate::ui::path::{self, BEGIN_SESSION, Page};
+use crate::ui::reply::Reply;
+use crate::ui::return_address::{ReturnAddress, return_application};
+use crate::ui::site::{Site, site};
 
 /// A failure that gets a whole page instead of a flash message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -131,7 +131,7 @@ impl ErrorPage {
         }
     }
 
-    pub(super) fn view(&self, target: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
+    pub(in crate::ui) fn view(&self, target: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
         let icon = self.icon();
         let Message { title, text } = self.explanation(timeouts);
 
@@ -159,10 +159,12 @@ impl ErrorPage {
 
     fn button(&self, target: &str) -> AnyView {
         let link = |label: String, href: &str| view! { <p><ButtonLink label href /></p> }.into_any();
-        let begin = |label: String, hidden| view! { <ButtonForm action=BEGIN_SESSION label hidden /> }.into_any();
+        let begin = |label: String, hidden| {
+            view! { <ButtonForm repeatable=true action=BEGIN_SESSION label hidden /> }.into_any()
+        };
         match self {
             Self::SessionExpired | Self::Ended => begin(t!("error-begin"), Vec::new()),
-            Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in", String::new())]),
+            Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in".into(), String::new())]),
             Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Closed | Self::Overloaded { .. } => {
                 link(t!("error-try-again"), target)
             }

@@ -1,5 +1,4 @@
-//! Handles a refused form, by redirecting either back to its page or to a step-up, where the user verifies a factor
-//! again.
+//! Keeps a form while the user verifies a factor again, and then resumes it or returns to it.
 //!
 //! A form that is waiting for a step-up belongs to the browser that submitted it, and not to the whole session. A thief
 //! with a copy of the session cookie can therefore not leave a form for the owner to authorise.
@@ -8,21 +7,17 @@ use axum::body::Bytes;
 use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
 use leptos::prelude::{provide_context, use_context};
-use postern_core::engine::InternalError;
-use postern_core::model::{FactorId, FactorKind, Refusal};
+use postern_core::engine::{InternalError, RecordKey};
+use postern_core::model::{FactorId, FactorKind, Timestamp};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-use super::browser_nonce::{NonceCookie, is_nonce};
-use super::components::{STEP_UP_FIELD, ShownStepUp};
-use super::error_page::ErrorPage;
-use super::flash::{FlashContent, FlashMessage, FormRefusal, Outcome};
-use super::path::{Page, parameter};
-use super::refused_form::RefusedForm;
-use super::reply::Reply;
-use super::request::FormBody;
-use super::return_address::with_return_address;
-use super::visitor::Visitor;
+use crate::session::{NOTE_LIFETIME, TOKEN_TTL, waiting_form};
+use crate::ui::browser_nonce::{NonceCookie, is_nonce};
+use crate::ui::components::{STEP_UP_FIELD, ShownStepUp};
+use crate::ui::flash::{FlashContent, Outcome};
+use crate::ui::path::{Page, parameter};
+use crate::ui::{ErrorPage, FormBody, RefusedForm, Reply, Visitor, with_return_address};
 
 const NOTE: &str = "pending-step-up";
 
@@ -30,42 +25,14 @@ const NOTE: &str = "pending-step-up";
 /// single note, and so overwrite each other.
 const MAX_FORMS: u32 = 32;
 
-/// Returns the redirect for a rejected form. Saves the form if step-up is required; otherwise sets an error flash
-/// message.
-///
-/// # Errors
-/// Fails if the form or the message is too large to store.
-pub async fn handle_refusal(
-    visitor: &Visitor,
-    form: RefusedForm,
-    refusal: FormRefusal,
-) -> Result<Reply, InternalError> {
-    let page = form.page;
-    let back = Reply::redirect(page).with_query(&form.query);
-
-    match refusal {
-        FormRefusal::Shared(Refusal::StepUp { with }) => PendingStepUp::begin(visitor, form, with, b"").await,
-        // The signed-in session has ended; the next request shows the signed-out page.
-        FormRefusal::Shared(Refusal::NoSession) if visitor.context.is_signed_in() => Ok(back),
-        // The user signed out in another tab, so this session is now anonymous.
-        FormRefusal::Shared(Refusal::NoSession) => {
-            let flash = FlashMessage::from(Refusal::NoSession);
-            visitor.set_flash(Page::SIGN_IN, &flash).await?;
-            Ok(Reply::redirect(Page::SIGN_IN))
-        }
-        refusal => {
-            let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.echoed);
-            flash.form = Some(form.path);
-            visitor.set_flash(page, &flash).await?;
-            Ok(back)
-        }
-    }
+/// The Leptos context of a form that is resumed after a step-up.
+#[derive(Clone)]
+pub struct Confirmation {
+    /// The factor that the user verified on the step-up page.
+    pub factor: FactorId,
+    /// The [changes](RefusedForm::changes) that the page described.
+    pub changes: Vec<String>,
 }
-
-/// The Leptos context of a form that is resumed after a step-up. It holds the factor that the user verified on the
-/// step-up page.
-#[derive(Clone, Copy)]
-pub struct StepUpFactor(pub FactorId);
 
 /// A form submission interrupted by a step-up.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -74,14 +41,16 @@ pub struct PendingStepUp {
     pub form: RefusedForm,
     /// Factor kinds that satisfy the step-up.
     pub accepted_kinds: Vec<FactorKind>,
+    /// Whether the user has confirmed this form before, when it would have made another change.
+    pub has_changed: bool,
+    /// Until when the form can be resumed. It is kept for longer, so that it can still be shown as it was filled in.
+    pub expires_at: Timestamp,
     /// The factor that the user verified on the step-up page for this form, or `None` if they have not done so yet.
-    #[serde(default)]
     verified_with: Option<FactorId>,
     /// The nonce that binds the form to its browser. Only its hash is stored, because the nonce is also the encryption
     /// key of a sealed form body.
     #[serde(skip)]
     nonce: String,
-    #[serde(default)]
     nonce_hash: String,
     /// The name of the note that holds this value.
     note: String,
@@ -89,24 +58,29 @@ pub struct PendingStepUp {
 
 impl PendingStepUp {
     /// Saves a form so that it can be resumed after a step-up, and redirects to the step-up page. The browser's step-up
-    /// cookie then refers to this form instead of any earlier form. `body` is used only if the form is
-    /// [sealed](RefusedForm::is_sealed).
-    pub(super) async fn begin(
+    /// cookie then refers to this form instead of any earlier form.
+    ///
+    /// # Errors
+    /// Fails if the form is too large to store.
+    pub async fn begin(
         visitor: &Visitor,
         form: RefusedForm,
         accepted_kinds: Vec<FactorKind>,
-        body: &[u8],
     ) -> Result<Reply, InternalError> {
         let notes = &visitor.site.notes;
         let nonce = visitor.issue_nonce(NonceCookie::STEP_UP);
         if form.is_sealed() && form.can_be_resumed() {
-            notes.put_form(&visitor.context, &nonce, body).await?;
+            notes.put_form(&visitor.context, &nonce, &form.body).await?;
         }
 
         let nonce_hash = hash_nonce(&nonce);
         let has_room = notes.reserve(&visitor.context, NOTE, MAX_FORMS).await?;
         let note = if has_room { own_note(&nonce_hash) } else { NOTE.to_owned() };
-        Self { form, accepted_kinds, verified_with: None, nonce, nonce_hash, note }.save(visitor).await?;
+        let has_changed = use_context().is_some_and(|Confirmation { changes, .. }| changes != form.changes);
+        let expires_at = visitor.site.now() + NOTE_LIFETIME;
+        let pending =
+            Self { form, accepted_kinds, has_changed, expires_at, verified_with: None, nonce, nonce_hash, note };
+        pending.save(visitor).await?;
         Ok(Reply::redirect(Page::STEP_UP))
     }
 
@@ -122,7 +96,7 @@ impl PendingStepUp {
 
         let nonce_hash = hash_nonce(&nonce);
         for note in [own_note(&nonce_hash), NOTE.to_owned()] {
-            let found: Option<Self> = visitor.site.notes.get(&visitor.context, note).await?;
+            let found = visitor.site.backend.get(&key(visitor, &note)).await?;
             if let Some(pending) = found.filter(|pending| pending.nonce_hash == nonce_hash) {
                 return Ok(Some(Self { nonce, ..pending }));
             }
@@ -137,7 +111,12 @@ impl PendingStepUp {
         provide_context(ShownStepUp(self.nonce.clone()));
     }
 
-    /// Makes the step-up page include the nonce of a waiting form that has expired. The nonce is submitted with the
+    /// Returns whether it is too late to resume the form.
+    pub fn has_expired(&self, now: Timestamp) -> bool {
+        self.form.can_be_resumed() && now >= self.expires_at
+    }
+
+    /// Makes the step-up page include the nonce of a form that is no longer waiting. The nonce is submitted with the
     /// user's code, so Postern can still tell the user that their form has expired, even after a wrong code.
     pub fn mark_as_expired(visitor: &Visitor) {
         if let Some(nonce) = NonceCookie::STEP_UP.read(visitor.site.is_https()) {
@@ -166,41 +145,42 @@ impl PendingStepUp {
     /// Fails if the form exceeds its size limit.
     pub async fn resume(mut self, visitor: &Visitor, verified: FactorId) -> Result<Reply, InternalError> {
         self.verified_with = Some(verified);
+        self.expires_at = visitor.site.now() + NOTE_LIFETIME;
         self.save(visitor).await?;
         Ok(Reply::redirect_to(&with_return_address(&self.form.path)).status(StatusCode::TEMPORARY_REDIRECT))
     }
 
     /// Removes and returns the saved body of the form at `path`, for the request that [resumes](Self::resume) the form.
-    /// Also puts the [`StepUpFactor`] into the Leptos context.
+    /// Also puts the [`Confirmation`] into the Leptos context.
     ///
     /// If several requests try to resume the form at once, only one gets the body. The others get a reply that explains
     /// why the form was not run.
-    pub(super) async fn take(visitor: &Visitor, path: &str) -> Result<Result<Bytes, Reply>, InternalError> {
+    pub(in crate::ui) async fn take(visitor: &Visitor, path: &str) -> Result<Result<Bytes, Reply>, InternalError> {
         let notes = &visitor.site.notes;
         let conflict = || ErrorPage::AlreadySubmitted.reply(StatusCode::CONFLICT, &visitor.site, path);
 
         let pending = Self::load(visitor).await?.filter(|pending| pending.form.path == path);
         let Some(pending @ Self { verified_with: Some(factor), .. }) = pending else { return Ok(Err(conflict())) };
         let is_first = notes.reserve(&visitor.context, &own_note(&pending.nonce_hash), 1).await?;
-        if !is_first {
+        if !is_first || pending.has_expired(visitor.site.now()) {
             return Ok(Err(conflict()));
         }
 
         let body = if pending.form.is_sealed() {
             notes.take_form(&visitor.context, &pending.nonce).await?.map(Bytes::from)
         } else {
-            Some(pending.form.echoed_body().into())
+            pending.form.saved_body()
         };
         pending.delete_note(visitor).await?;
 
-        provide_context(StepUpFactor(factor));
+        provide_context(Confirmation { factor, changes: pending.form.changes.clone() });
         // A session can store only one sealed body. This form's body is missing if a form in another tab has replaced
         // it.
-        Ok(body.ok_or_else(|| Reply::done(Outcome::FormExpired, Page::ACCOUNT)))
+        Ok(body.ok_or_else(|| pending.form.show_again(FlashContent::Done(Outcome::FormExpired))))
     }
 
     async fn save(&self, visitor: &Visitor) -> Result<(), InternalError> {
-        visitor.site.notes.put(&visitor.context, &self.note, self).await
+        visitor.site.backend.put(&key(visitor, &self.note), self, Some(TOKEN_TTL)).await
     }
 
     /// Removes the waiting form from the session. Also removes the cookie that refers to the form, so that a later
@@ -219,15 +199,19 @@ impl PendingStepUp {
         if NonceCookie::STEP_UP.read(https).is_some_and(|nonce| nonce == self.nonce) {
             NonceCookie::STEP_UP.remove(&visitor.control, https);
         }
-        visitor.site.notes.delete(&visitor.context, &self.note).await
+        visitor.site.backend.remove(&key(visitor, &self.note)).await
     }
 }
 
 /// Returns the nonce in the body of the current request. It is there only if the request comes from a step-up page that
 /// has shown a waiting form.
-pub(super) fn shown_nonce() -> Option<String> {
+pub(in crate::ui) fn shown_nonce() -> Option<String> {
     let FormBody(body) = use_context()?;
     parameter(&body, STEP_UP_FIELD).filter(|nonce| is_nonce(nonce))
+}
+
+fn key(visitor: &Visitor, note: &str) -> RecordKey<PendingStepUp> {
+    waiting_form(visitor.context.session.handle, note)
 }
 
 fn own_note(nonce_hash: &str) -> String {

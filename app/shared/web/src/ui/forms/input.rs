@@ -1,4 +1,4 @@
-//! Form bodies (`application/x-www-form-urlencoded`, WHATWG URL §5.1) and their fields.
+//! Form bodies (`application/x-www-form-urlencoded`, WHATWG URL §5.1) and their values.
 
 use std::ops::Deref;
 use std::str::FromStr;
@@ -9,22 +9,10 @@ use postern_core::model::{Code, Refusal, RequestField, Secret};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize, Serializer};
 
-use super::components::TOKEN_FIELD;
+use crate::ui::components::TOKEN_FIELD;
 
 /// The maximum number of fields in a form.
 const MAX_FIELDS: usize = 512;
-
-/// Returns the name of a form field as a string, as in `field!(Rename.name)`. The field must be an argument of that
-/// `#[server]` function, so a misspelt name does not compile.
-#[macro_export]
-macro_rules! field {
-    ($form:ident . $name:ident) => {
-        const {
-            let _ = ::std::mem::offset_of!($form, $name);
-            stringify!($name)
-        }
-    };
-}
 
 /// The text of a form field, which is empty if the field is missing.
 ///
@@ -74,7 +62,7 @@ impl Text {
         Some(self.text().trim()).filter(|text| !text.is_empty())
     }
 
-    /// Returns the content of a [binary upload](super::FileKind::Binary), or `None` if the field does not hold a file.
+    /// Returns the content of a [binary upload](crate::ui::FileKind::Binary), or `None` if the field does not hold a file.
     pub fn bytes(&self) -> Option<Vec<u8>> {
         BASE64URL_NOPAD.decode(self.text().as_bytes()).ok()
     }
@@ -130,7 +118,7 @@ impl From<&str> for Text {
 }
 
 /// Decodes a form. Unknown fields are ignored. Returns `None` for invalid UTF-8, too many fields and duplicates.
-pub(super) fn decode<F: DeserializeOwned>(body: &[u8]) -> Option<F> {
+pub(in crate::ui) fn decode<F: DeserializeOwned>(body: &[u8]) -> Option<F> {
     let fields = url::form_urlencoded::parse(body);
     let is_valid = percent_decode(body).decode_utf8().is_ok()
         && fields.count() <= MAX_FIELDS

@@ -2,6 +2,7 @@
 //! redirects back to the page after a refusal, and resumes the form after a step-up (when the user has had to verify a
 //! factor again).
 
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::marker::PhantomData;
 use std::sync::Arc;
@@ -17,38 +18,48 @@ use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{StatusCode, Uri};
 use leptos::prelude::provide_context;
+use parking_lot::Mutex;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
-use postern_core::model::Refusal;
+use postern_core::model::{Language, Refusal};
+use postern_identity::audit::Trial;
+use postern_identity::i18n::{self, Locale};
+use url::form_urlencoded;
 
-use super::browser_nonce::NonceCookie;
-use super::error::UiError;
-use super::field::decode;
-use super::flash::{FormRefusal, NextPage};
+use super::input::decode;
 use super::multipart::{self, FileKind};
-use super::opener::keep_opener;
-use super::path::Page;
-use super::pending_step_up::{PendingStepUp, handle_refusal, shown_nonce};
-use super::refused_form::{ActionSummary, RefusedForm};
-use super::reply::UiResult;
-use super::request::FormBody;
-use super::return_address::ReturnAddress;
+use super::refused::RefusedForm;
 use super::server_form::{ServerForm, action, call_server_fn, extract_with_state};
-use super::site::site;
 use super::submission::submit_once;
-use super::visitor::{Visitor, store_flash};
 use crate::api::media_type;
 use crate::session::{ActiveSession, LazySession, ReportsChange, StartSession};
+use crate::ui::browser_nonce::NonceCookie;
+use crate::ui::flash::{FormAgain, FormRefusal, NextPage};
+use crate::ui::path::Page;
+use crate::ui::step_up::pending::{PendingStepUp, shown_nonce};
+use crate::ui::visitor::{Visitor, store_flash};
+use crate::ui::{ActionSummary, FormBody, ReturnAddress, UiError, UiResult, keep_opener, site};
+
+/// The paths of the forms that take a file. An axum `Router` cannot carry this list, so mounting a form adds to it.
+static UPLOAD_PATHS: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+
+/// Returns the paths of the mounted forms that [take a file](FormRoute::upload), for which the server has to read large
+/// bodies.
+pub fn upload_paths() -> BTreeSet<String> {
+    UPLOAD_PATHS.lock().clone()
+}
 
 /// Returns the route of the server function `F`, to be added with [`Router::merge`]. If the function returns a refusal,
-/// the browser goes back to `page`, which finds the refusal and the entered values in its flash message.
+/// the browser goes back to `page`, which shows the refusal and the form as it was filled in.
 pub fn form<F: ServerForm>(page: Page) -> FormRoute<F> {
     let page = FormPage {
         page,
         next: None,
         session: StartSession::Never,
         without_secrets: |body| serde_html_form::to_string(decode::<F>(body)?).ok(),
+        query: None,
         summarize: None,
+        is_tried: false,
     };
     let mut route = sessionless_form();
     route.options.page = Some(page);
@@ -89,10 +100,15 @@ struct FormPage {
     page: Page,
     next: Option<Page>,
     session: StartSession,
-    /// Decodes a body and encodes it again, which leaves out every [`SecretText`](super::SecretText).
+    /// Decodes a body and encodes it again, which leaves out every [`SecretText`](crate::ui::SecretText).
     without_secrets: fn(&[u8]) -> Option<String>,
+    query: Option<QueryBuilder>,
     summarize: Option<Summarizer>,
+    is_tried: bool,
 }
+
+/// Decodes a body and returns the query string of the form's page.
+type QueryBuilder = Box<dyn Fn(&[u8]) -> Option<String> + Send + Sync>;
 
 /// Decodes a body and describes what the form would do.
 type Summarizer = Box<dyn Fn(&[u8]) -> Option<BoxFuture<'static, UiResult<ActionSummary>>> + Send + Sync>;
@@ -115,10 +131,23 @@ impl<F: ServerForm> FormRoute<F> {
         self
     }
 
-    /// Accepts a file. Render the form with `multipart=true`, and add its path to the console's `UPLOAD_PATHS`, so
-    /// that the server reads a large body.
+    /// Accepts a file. Render the form with `multipart=true`.
     pub const fn upload(mut self, kind: FileKind) -> Self {
         self.options.file = Some(kind);
+        self
+    }
+
+    /// Sets the query string with which the page shows this form again. By default, it consists of the form's fields
+    /// `id` and `tab`.
+    pub fn query(mut self, query: fn(F) -> String) -> Self {
+        self.page().query = Some(Box::new(move |body| decode(body).map(query)));
+        self
+    }
+
+    /// Before a step-up, runs the function again with a [`Trial`] in the Leptos context, from which the
+    /// [summary](Self::summary) is then made. The function must store nothing during a trial.
+    pub const fn trial(mut self) -> Self {
+        self.page().is_tried = true;
         self
     }
 
@@ -176,6 +205,7 @@ where
 {
     let path = form.path.clone();
     let redirect = form.redirect_to_page();
+    UPLOAD_PATHS.lock().extend(form.file.map(|_| path.clone()));
 
     let form = Arc::new(form);
     let submit = move |state: State<T>, parts: Parts, body: Bytes| {
@@ -258,13 +288,13 @@ impl FormOptions {
         // The function may have replaced the session, for example by signing out.
         let visitor = Visitor::current().unwrap_or(visitor);
         if let Some(refusal) = response.extensions_mut().remove::<FormRefusal>() {
-            let saved = (options.without_secrets)(&body).unwrap_or_default();
-            let mut form = RefusedForm::new(&self.path, options.page, &body, &saved);
-            if let FormRefusal::Shared(Refusal::StepUp { with }) = refusal {
-                form.summary = options.summarize(&form, &body).await?;
-                return Ok(PendingStepUp::begin(&visitor, form, with, &body).await?.into_response());
-            }
-            return Ok(handle_refusal(&visitor, form, refusal).await?.into_response());
+            return Box::pin(self.refuse(options, &visitor, &body, refusal)).await;
+        }
+
+        if let Some(FormAgain) = response.extensions_mut().remove()
+            && let Some(NextPage { flash: Some(flash), .. }) = response.extensions_mut().get_mut()
+        {
+            flash.add_form(options.refused_form(&self.path, &body));
         }
 
         // If the form succeeds without a message, clear the flash message, so that its page does not still show the
@@ -278,29 +308,70 @@ impl FormOptions {
         metrics::best_effort("message", cleared);
         Ok(response)
     }
+
+    /// Sends the browser back to a refused form, or on to a step-up if that is what the form needs.
+    async fn refuse(
+        &self,
+        options: &FormPage,
+        visitor: &Visitor,
+        body: &Bytes,
+        refusal: FormRefusal,
+    ) -> UiResult<Response> {
+        let mut form = options.refused_form(&self.path, body);
+        let FormRefusal::Shared(Refusal::StepUp { with }) = refusal else {
+            return Ok(form.explain(visitor, refusal).await?.into_response());
+        };
+
+        // Describe the same body that will be resumed, so that the user authorises exactly what they read.
+        if let Some(saved) = form.saved_body() {
+            if options.is_tried {
+                let trial = Trial::default();
+                provide_context(trial.clone());
+                let mut response = call_server_fn(self.declared_path, saved.clone()).await;
+                match response.extensions_mut().remove() {
+                    Some(FormRefusal::Shared(Refusal::StepUp { .. })) => {}
+                    // Nobody should have to verify a factor only to learn of a mistake.
+                    Some(refusal) => return Ok(form.explain(visitor, refusal).await?.into_response()),
+                    None if response.status() >= StatusCode::BAD_REQUEST => return Ok(response),
+                    None => form.changes = trial.digests(),
+                }
+            }
+            if !options.is_tried || !form.changes.is_empty() {
+                form.summaries = options.summarize(&saved, form.is_sealed()).await?;
+            }
+        }
+        Ok(PendingStepUp::begin(visitor, form, with).await?.into_response())
+    }
 }
 
 impl FormPage {
-    /// Builds the summary that tells the user on the step-up page what a form will do. Returns `None` if the form's
-    /// route defines no summary, or if some of the form's values could not be saved. Also returns `None` if the form
-    /// refers to an object that does not exist or that the session may not see.
-    async fn summarize(&self, form: &RefusedForm, body: &[u8]) -> Result<Option<ActionSummary>, InternalError> {
-        let Some(summarize) = &self.summarize else { return Ok(None) };
-
-        // Build the summary from the same body that will be resumed, so that the user authorises exactly what they
-        // read.
-        let summary = match form {
-            _ if form.is_sealed() => summarize(body),
-            _ if form.may_lack_values() => None,
-            _ => summarize(form.echoed_body().as_bytes()),
-        };
-        let Some(summary) = summary else { return Ok(None) };
-
-        match summary.await {
-            Ok(summary) => Ok(Some(if form.is_sealed() { summary.abridged() } else { summary })),
-            Err(UiError::Internal(error)) => Err(error),
-            Err(_) => Ok(None),
+    fn refused_form(&self, path: &str, body: &Bytes) -> RefusedForm {
+        let mut form = RefusedForm::new(path, self.page, body, &(self.without_secrets)(body).unwrap_or_default());
+        if let Some(query) = self.query.as_ref().and_then(|query| query(body)) {
+            // The query comes from the submitted values, so encode it again.
+            let parameters = form_urlencoded::parse(query.as_bytes());
+            form.query = form_urlencoded::Serializer::new(String::new()).extend_pairs(parameters).finish();
         }
+        form
+    }
+
+    /// Builds the summaries that tell the user on the step-up page what a form will do. There are none if the form's
+    /// route defines no summary, or if the form refers to an object that does not exist or that the session may not see.
+    async fn summarize(&self, body: &[u8], is_sealed: bool) -> Result<Vec<(Language, ActionSummary)>, InternalError> {
+        let Some(summarize) = &self.summarize else { return Ok(Vec::new()) };
+
+        // A written summary of a sealed form may have to read a large file, so it is made only once.
+        let is_large = is_sealed && !self.is_tried;
+        let mut summaries = Vec::new();
+        for language in Language::ALL.into_iter().filter(|language| !is_large || *language == i18n::current()) {
+            let Some(summary) = summarize(body) else { break };
+            match i18n::scope(Locale { language, time_zone: i18n::time_zone(), page: None }, summary).await {
+                Ok(summary) => summaries.push((language, if is_large { summary.abridged() } else { summary })),
+                Err(UiError::Internal(error)) => return Err(error),
+                Err(_) => break,
+            }
+        }
+        Ok(summaries)
     }
 }
 

@@ -15,10 +15,10 @@ use leptos::server_fn::{Protocol, ServerFn};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::error::UiError;
-use super::field::decode;
-use super::reply::{Reply, UiResult};
-use super::request::request_parts;
+use super::input::decode;
+use crate::ui::errors::error::UiError;
+use crate::ui::reply::{Reply, UiResult};
+use crate::ui::request::request_parts;
 
 /// The protocol of a `#[server]` function that an HTML form posts to. `S` is the router state that the function needs.
 pub struct HtmlForm<S = ()>(PhantomData<S>);
@@ -115,7 +115,7 @@ pub fn pages_above_forms() -> impl Iterator<Item = &'static str> {
 
 /// Runs the server function that was declared with `path`, and passes `body` to it. `path` is the declared template, so
 /// it may contain a `{parameter}`.
-pub(super) async fn call_server_fn(path: &'static str, body: Bytes) -> Response {
+pub(in crate::ui) async fn call_server_fn(path: &'static str, body: Bytes) -> Response {
     // Pass Leptos a request without headers. If it saw that the request accepts HTML, it would answer with a redirect
     // to the `Referer`.
     let request = Request::post(path).body(body.into()).expect("a declared path is valid");

@@ -8,8 +8,8 @@ use leptos::server_fn::codec::JsonEncoding;
 use postern_core::engine::{InternalError, UseCaseError};
 use serde::{Deserialize, Serialize};
 
-use super::flash::{FlashRefusal, FormRefusal};
 use crate::session::NoSession;
+use crate::ui::flash::{FlashRefusal, FormRefusal};
 
 /// The error of a page, a server function or an extractor. `#[server]` requires the serde traits, but the error is
 /// never serialised.
@@ -29,6 +29,18 @@ pub enum UiError {
     /// A failure whose cause is logged. The user sees only an error page.
     #[serde(skip)]
     Internal(InternalError),
+}
+
+impl UiError {
+    /// Says which field a feature's refusal is about, if the refusal alone cannot tell. Among several fields with one
+    /// name, `name[position]` is a single one.
+    #[must_use]
+    pub fn about(mut self, field: String) -> Self {
+        if let Self::Refused(FormRefusal::Feature { fields, .. }) = &mut self {
+            *fields = vec![field];
+        }
+        self
+    }
 }
 
 impl From<NoSession> for UiError {

@@ -18,24 +18,24 @@ const MAX_FIELDS: usize = 64;
 
 /// The maximum size of a form, in bytes, from somebody who has no admin role, except in a demo. The limit is low
 /// because decoding a form can take ten times its size in memory.
-pub(super) const MAX_PUBLIC_BYTES: usize = 64 * 1024;
+pub(in crate::ui) const MAX_PUBLIC_BYTES: usize = 64 * 1024;
 
 /// How an uploaded file becomes the value of a field.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum FileKind {
     /// The file is decoded as text by [`decode_text`].
     Text,
-    /// The file is encoded as base64url. Read it with [`Text::bytes`](super::Text::bytes).
+    /// The file is encoded as base64url. Read it with [`Text::bytes`](crate::ui::Text::bytes).
     Binary,
 }
 
 /// Returns the boundary if the body is `multipart/form-data`.
-pub(super) fn boundary(headers: &HeaderMap) -> Option<String> {
+pub(in crate::ui) fn boundary(headers: &HeaderMap) -> Option<String> {
     multer::parse_boundary(header::text(headers, "content-type")).ok()
 }
 
 /// Converts a multipart body into a URL-encoded body. Returns `None` if the body is malformed or has too many fields.
-pub(super) async fn to_urlencoded(boundary: String, body: Bytes, kind: FileKind) -> Option<Bytes> {
+pub(in crate::ui) async fn to_urlencoded(boundary: String, body: Bytes, kind: FileKind) -> Option<Bytes> {
     let mut multipart = Multipart::new(stream::iter([Ok::<_, Infallible>(body)]), boundary);
     let mut fields = Vec::new();
     while let Some(field) = multipart.next_field().await.ok()? {

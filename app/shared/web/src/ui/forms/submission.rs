@@ -12,14 +12,14 @@ use postern_core::engine::{InternalError, Result};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
-use super::browser_nonce::NonceCookie;
-use super::error_page::{ErrorPage, error_reply};
-use super::path;
-use super::site::Site;
 use crate::session::{
     LazySession, Lease, MAX_OUTCOME_BYTES, SessionControl, StartSession, Submission, SubmissionState, SubmissionToken,
     Submissions, Submitter,
 };
+use crate::ui::browser_nonce::NonceCookie;
+use crate::ui::errors::page::{ErrorPage, error_reply};
+use crate::ui::path;
+use crate::ui::site::Site;
 
 /// How often a duplicate submission checks whether the original request has finished. It gives up after `MAX_POLLS`
 /// checks, which take 30 seconds.
@@ -34,7 +34,7 @@ const MAX_POLLS: u32 = 600;
 ///
 /// The session need not be valid, because a retry may carry an id that the original request has rotated.
 #[expect(clippy::disallowed_methods, reason = "the interval between polls")]
-pub(super) async fn submit_once(
+pub(in crate::ui) async fn submit_once(
     site: &Site,
     request: &Parts,
     body: &[u8],

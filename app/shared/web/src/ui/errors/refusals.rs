@@ -6,8 +6,8 @@ use postern_core::model::{AddressError, Hint, PasskeyError, Refusal, RequestFiel
 use postern_core::rules::limits;
 use postern_identity::i18n::{CountdownMessage, Message, time};
 
-use super::components::{NoteText, NoteView};
-use super::site::contact;
+use crate::ui::components::{NoteText, NoteView};
+use crate::ui::site::contact;
 
 /// Error messages that a page or factor kind can override.
 pub trait Wording {

@@ -1,0 +1,64 @@
+//! Finds out what a change would do from the audit events that it stages, before anything is committed.
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use data_encoding::BASE64URL_NOPAD;
+use parking_lot::Mutex;
+use sha2::{Digest as _, Sha256};
+
+use super::event::AuditEvent;
+
+/// The values that are generated anew each time a change is run.
+const GENERATED_VALUES: [&str; 3] = ["id", "expires_at", "icon"];
+
+tokio::task_local! {
+    static STAGED: RefCell<Vec<AuditEvent>>;
+}
+
+/// Runs `future`, inside which [`take_staged`] returns the events that it stages.
+pub fn watch_staged<F: Future>(future: F) -> impl Future<Output = F::Output> {
+    STAGED.scope(RefCell::default(), future)
+}
+
+/// Returns the events that have been staged since the last call, with their values uncut.
+pub fn take_staged() -> Vec<AuditEvent> {
+    STAGED.try_with(RefCell::take).unwrap_or_default()
+}
+
+pub(super) fn note_staged(event: &AuditEvent) {
+    // Most events are staged while nobody watches.
+    STAGED.try_with(|staged| staged.borrow_mut().push(event.clone())).ok();
+}
+
+/// Returns a hash of what these events say has changed. It leaves out generated IDs and times, so that running the same
+/// change again gives the same digest.
+pub fn digest_of(events: &[AuditEvent]) -> String {
+    let facts = events.iter().map(|event| {
+        let subject = event.subject.as_ref().map(|subject| &subject.user_name);
+        let values: Vec<_> = event.values.iter().filter(|value| !GENERATED_VALUES.contains(&&*value.name)).collect();
+        (event.action, subject, &event.application, &event.factor, &event.address, &event.detail, values)
+    });
+    BASE64URL_NOPAD.encode(&Sha256::digest(serde_json::json!(facts.collect::<Vec<_>>()).to_string()))
+}
+
+/// The events of the transactions that a dry run would have committed. Clones share them.
+#[derive(Clone, Default)]
+pub struct Trial(Arc<Mutex<Vec<Vec<AuditEvent>>>>);
+
+impl Trial {
+    /// Adds the events of one transaction.
+    pub fn add(&self, events: Vec<AuditEvent>) {
+        self.0.lock().push(events);
+    }
+
+    /// Returns all events, oldest first.
+    pub fn events(&self) -> Vec<AuditEvent> {
+        self.0.lock().concat()
+    }
+
+    /// Returns the [digest](digest_of) of each transaction.
+    pub fn digests(&self) -> Vec<String> {
+        self.0.lock().iter().map(|events| digest_of(events)).collect()
+    }
+}
