@@ -312,6 +312,7 @@ function start() {
     }
   }
 
+  if (!window.PublicKeyCredential) notify("no-passkeys");
   if (forms.length === 0) return;
   if (!window.PublicKeyCredential)
     return document.querySelector("form[data-offered]") ? undefined : notify("unsupported");

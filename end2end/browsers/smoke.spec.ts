@@ -23,7 +23,7 @@ for (const scripts of [true, false]) {
     await browser.waitForText("Save your recovery codes");
     const codes = await browser.texts("ol.codes li");
     expect(codes).toHaveLength(10);
-    await browser.follow("I’ve saved them");
+    await browser.press("I’ve saved them");
     await browser.waitForText("Authenticator app has been added.");
     await browser.back();
     await browser.open(`${portal.origin}/account/security`);

@@ -18,8 +18,6 @@ export class RecoveryCodes extends BasePage {
   }
 
   async confirmSaved() {
-    // Codes that replace others are activated by a form.
-    const replaces = await this.page.getByRole("button", { name: t("I’ve saved them") }).count();
-    await (replaces ? this.press("I’ve saved them") : this.followLink("I’ve saved them"));
+    await this.press("I’ve saved them");
   }
 }

@@ -33,7 +33,7 @@ export class SetupPage extends BasePage {
   }
 
   async confirmSaved() {
-    await this.followLink("I’ve saved them");
+    await this.press("I’ve saved them");
   }
 
   /**

@@ -31,7 +31,7 @@ test.describe("without scripts", () => {
 
       await visitor.page.getByLabel("Allow a new account with this address").check();
       await deleteAccount.type("Ada@Example.ORG");
-      await signIn.expectMessage("Your account and all its data have been deleted.");
+      await signIn.expectMessage("Your account has been deleted.");
 
       const email = await mail?.read(ADA, /: Your account was deleted$/);
       expect(email?.text).not.toContain("/not-me");
@@ -68,7 +68,7 @@ test.describe("without scripts", () => {
     await expect(account.factors).toHaveCount(2);
     await account.startRemoval("Hardware token");
     await removeFactor.confirm();
-    await account.expectMessage("Hardware token has been removed.");
+    await account.expectMessage("The method “Hardware token” has been removed.");
     expect((await mail?.read(ADA, /: A sign-in method was removed from your account$/))?.text).toContain(
       "Hardware token",
     );
@@ -80,7 +80,7 @@ test.describe("without scripts", () => {
     );
     await expect(removeFactor.page.getByText("you must sign in again")).toHaveCount(0);
     await removeFactor.confirm();
-    await account.expectMessage("Authenticator app has been removed.");
+    await account.expectMessage("The method “Authenticator app” has been removed.");
     await account.expectSignedInWith("email only");
     await expect(account.part("Sign-in methods")).toContainText("Anyone who can read your mailbox can sign in.");
     await other.signInByEmail();

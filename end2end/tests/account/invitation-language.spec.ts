@@ -44,3 +44,17 @@ test("an invitation with its ticket in the query opens too", async ({ company })
 
   await expect(zoe.button("Einladung annehmen")).toBeVisible();
 });
+
+test("a browser without passkeys is told so before the link is used up", async ({ company }) => {
+  const link = await inviteInGerman(company);
+  const warning = "Dieser Browser kann keine Passkeys anlegen.";
+  const [safari, messenger] = [await company.newBrowser(ZOE), await company.newBrowser(ZOE)];
+  await messenger.page.addInitScript(() => Reflect.deleteProperty(window, "PublicKeyCredential"));
+
+  await messenger.account.openLink(link);
+  await expect(messenger.page.getByText(warning)).toBeVisible();
+
+  await safari.account.openLink(link);
+  await expect(safari.button("Einladung annehmen")).toBeVisible();
+  await expect(safari.page.getByText(warning)).toBeHidden();
+});

@@ -68,7 +68,7 @@ async function acceptInvitation(
   await journey.click(zoe.button("Accept invitation"));
   await addMethod(journey);
   await expect(zoe.recoveryCodes.list).toHaveCount(10);
-  await journey.click(zoe.link("I’ve saved them"));
+  await journey.click(zoe.button("I’ve saved them"));
   await journey.click(zoe.tile("Wiki"));
   await zoe.expectToBeIn("Wiki");
   return record({ ...journey.figures, emails: (await company.emailsTo(zoe.person)).length });

@@ -384,7 +384,7 @@ withMachine(
     await mia.goto(extract(text ?? "", /(\S+\/invitation#\S+)/));
     await mia.getByRole("button", { name: "Accept invitation" }).click();
     await mia.getByRole("button", { name: "Add a passkey" }).click();
-    await mia.getByRole("link", { name: "I’ve saved them" }).click();
+    await mia.getByRole("button", { name: "I’ve saved them" }).click();
 
     const provider = await (await request.get(`${origin}/.well-known/openid-configuration`)).json();
     await mia.goto(

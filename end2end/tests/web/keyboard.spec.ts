@@ -86,7 +86,7 @@ test("sign-up, enrolment and sign-in work by keyboard", { tag: "@slow" }, async 
   await tabTo(addMethod, addMethod.code);
   await page.keyboard.type(app.now());
   await addMethod.navigate(() => page.keyboard.press("Enter"));
-  await enter(recoveryCodes, link("I’ve saved them"));
+  await enter(recoveryCodes, button("I’ve saved them"));
   await account.expectMessage("Authenticator app has been added.");
   await tabTo(account, account.menu);
   await page.keyboard.press("Enter");

@@ -236,9 +236,8 @@ pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
     result_page.page(200, "Save your recovery codes");
     let codes = result_page.texts("#codes code");
     assert_eq!(codes.len(), 10, "{codes:?}");
-    if result_page.has_form(forms::KEEP_CODES) {
-        // Replacing existing codes needs a confirmation.
-        let page = browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
+    let page = browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
+    if result_page.text().contains("Your old codes keep working") {
         assert!(
             page.flash_message().expect("a message").contains("Your new recovery codes are active."),
             "{}",

@@ -12,8 +12,8 @@ use postern_core::factor::passkey::{
     self, AuthenticatorSelection, CreationChallengeResponse, RegistrationCeremony, RegistrationResponse, UserEntity,
 };
 use postern_core::model::{
-    Account, EmailAddress, EventKind, EventSource, FactorLevel, FactorRecord, PasskeyError, Proof, Refusal,
-    RequestField, Role, RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
+    Account, EmailAddress, EventKind, FactorLevel, FactorRecord, PasskeyError, Proof, Refusal, RequestField, Role,
+    RoleGrant, Secret, SessionContext, SessionEntry, User, UserId, UserName,
 };
 use postern_identity::IdentityServices;
 use postern_identity::accounts::{AuthEvent, UserEdit, address_factor, checked_display_name, log_result, user_names};
@@ -215,7 +215,8 @@ impl Setup {
             new.passkey.write(),
             now,
         )
-        .with_browser(&context.browser);
+        .with_browser(&context.browser)
+        .used_at_once();
         // The link does not prove that the administrator owns the address, so leave it unverified: the first
         // application will ask for an email code. Without a mail server, count it as verified, because the code would
         // only go to the same operator who printed the link.
@@ -269,7 +270,7 @@ impl Setup {
     /// Records the audit events for the new account. The account and its passkey are attributed to the new session, and
     /// the role to whoever issued the link.
     ///
-    /// The only email that is sent is the notice that an admin has changed the role, which has no "This wasn't me"
+    /// The only email that is sent counts as an admin's change, so that it has no "This wasn't me"
     /// link. If the address had a typo, such a link would let a stranger suspend the only passkey that opens the
     /// console.
     fn record_creation(
@@ -291,8 +292,7 @@ impl Setup {
         effects
             .audit
             .push(by_issuer(Action::ConsolePasskeyConfirmed).detail(format_args!("{} ({})", key.name, key.id)));
-        effects.log_external(EventKind::RoleChanged, EventSource::Admin)?;
-        effects.notify_of_admin(user, &AccountChange::RoleChanged(Some(Role::Administrator)))
+        effects.notify_of_admin(user, &AccountChange::PortalSetUp)
     }
 }
 

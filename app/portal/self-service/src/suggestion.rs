@@ -33,6 +33,8 @@ pub enum Suggestion {
     GetRecoveryCodes {
         left: usize,
     },
+    /// The owner has not confirmed saving their recovery codes, and may never have seen them.
+    ReplaceUnsavedCodes,
     /// The directory has a new address for the account.
     ConfirmAddress {
         address: String,
@@ -66,6 +68,9 @@ impl Accounts {
 
         if !state.has_second_factor() {
             return Ok(Some(Suggestion::AddSecondFactor));
+        }
+        if state.has_unsaved_recovery_codes() {
+            return Ok(Some(Suggestion::ReplaceUnsavedCodes));
         }
         let left = state.recovery_codes_left()?.unwrap_or(0);
         if left <= FEW_RECOVERY_CODES {

@@ -164,7 +164,7 @@ impl<'a> Challenge<'a> {
             return Some((banner, form).into_any());
         }
 
-        let title = factor.label().name;
+        let title = self.factors.label(&choice.described_kind()).name;
         let name = choice.name.clone().filter(|name| *name != title);
         let card = view! {
             <Card class="challenge">
@@ -192,8 +192,8 @@ impl<'a> Challenge<'a> {
     }
 
     fn link(&self, choice: &Choice) -> AnyView {
-        let label = self.factors.label(&choice.kind);
-        let icon = self.factors.get(&choice.kind).map_or(IconName::Lock, FactorModule::icon);
+        let label = self.factors.label(&choice.described_kind());
+        let icon = self.factors.get(&choice.described_kind()).map_or(IconName::Lock, FactorModule::icon);
 
         let is_locked = choice.next_attempt == NextAttempt::Never;
         let name = choice.name.clone().filter(|name| *name != label.name);

@@ -29,7 +29,8 @@ pub trait WalkthroughHooks: Sync {
     /// authenticator shows the new factor's codes.
     async fn after_enrolment(&self, reply: Reply, context: &SessionContext, factor: FactorId) -> Reply;
 
-    /// Called after an enrolment or verification form has accepted and consumed `code`. Not called during sign-in.
+    /// Called after an enrolment or verification form has accepted and consumed `code`, which can also be a passkey's
+    /// assertion. Not called during sign-in.
     async fn after_code(&self, visitor: &Visitor, kind: &FactorKind, code: &str);
 }
 

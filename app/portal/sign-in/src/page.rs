@@ -180,14 +180,14 @@ async fn resend_code() -> UiResult {
 
 /// Emails a sign-in code to `address`. If `address` is `None`, sends a new code to the previous address.
 ///
-/// If the session is about to expire, restarts it so that the user has time to enter the code.
+/// If the session is about to expire and holds no methods, restarts it so that the user has time to enter the code.
 async fn request_code(
     visitor: &Visitor,
     sign_in: &SignIn,
     context: &SessionContext,
     address: Option<&str>,
 ) -> UiResult<SendReceipt> {
-    let context = sign_in.identity.sessions.with_time_to_sign_in(context);
+    let context = sign_in.identity.sessions.with_time_to_sign_in(context).await?;
     let receipt = match address {
         Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
         None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,
@@ -241,7 +241,11 @@ pub async fn answer_sign_in(
     trusts_browser: bool,
 ) -> UiResult {
     let signed_in = sign_in.verify_second_factor(&visitor.context, answer, trusts_browser).await?;
-    complete_sign_in(visitor, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
+    let outcome = match &visitor.context.session.pending {
+        Some(pending) if pending.restores.is_some() => Some(Outcome::AddressRestored),
+        _ => (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed),
+    };
+    complete_sign_in(visitor, outcome, signed_in).await
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm<SignIn>)]
@@ -332,7 +336,8 @@ impl FirstStep {
 
         let note = match flash.outcome() {
             Some(Outcome::SignedOut) => Some(NoteView::done(Message::title_only(t!("sign-in-signed-out")))),
-            Some(Outcome::AccountDeleted) => Some(NoteView::done(Message::title_only(t!("sign-in-account-deleted")))),
+            Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
+            Some(Outcome::Removed) => Some(NoteView::done(message!("sign-in-method-removed"))),
             Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
             _ => flash.note(now, &SignInWording),
         };
@@ -441,6 +446,14 @@ impl Wording for SignInWording {
     }
 
     fn unknown_key(&self) -> Message {
-        message!("sign-in-unknown-passkey", contact = contact())
+        let mut message = message!("sign-in-unknown-passkey", contact = contact());
+        if use_context::<Site>().is_some_and(|site| site.features().walkthrough == Availability::Everyone) {
+            message.text = t!("sign-in-unknown-passkey", "walkthrough", contact = contact());
+        }
+        message
+    }
+
+    fn suspended(&self) -> Message {
+        message!("sign-in-suspended")
     }
 }

@@ -92,6 +92,7 @@ fn first_steps(samples: &mut Samples) {
 fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kind_count: usize) -> AnyView {
     let choice = |kind, name: Option<&str>, next| Choice {
         kind,
+        is_token: false,
         name: name.map(str::to_owned),
         digits: Some(6),
         delivery: None,
@@ -191,7 +192,14 @@ fn recovery_steps(samples: &mut Samples) {
         view! { <CardPage>{step}</CardPage> }
     });
 
-    let app = [Choice { kind: totp::KIND, name: None, digits: Some(6), delivery: None, next_attempt: UNTHROTTLED }];
+    let app = [Choice {
+        kind: totp::KIND,
+        is_token: false,
+        name: None,
+        digits: Some(6),
+        delivery: None,
+        next_attempt: UNTHROTTLED,
+    }];
     for (name, choices, refusal) in [
         ("access-code", &app[..0], None),
         ("access-code-malformed", &app[..0], Some(Refusal::NotACode)),
@@ -246,7 +254,14 @@ fn step_ups(samples: &mut Samples) {
         });
         render(
             step_up::FLOW,
-            &[Choice { kind: email_code::KIND, name: None, digits: None, delivery, next_attempt: UNTHROTTLED }],
+            &[Choice {
+                kind: email_code::KIND,
+                is_token: false,
+                name: None,
+                digits: None,
+                delivery,
+                next_attempt: UNTHROTTLED,
+            }],
             refusal,
         )
     };

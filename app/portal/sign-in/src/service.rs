@@ -8,7 +8,7 @@ use std::sync::Arc;
 use postern_core::assurance::{self, FactorReview};
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
-use postern_core::factor::{passkey, recovery_codes};
+use postern_core::factor::{described_kind, hotp, passkey, recovery_codes};
 use postern_core::model::{
     ChangeNumber, Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Language,
     PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
@@ -503,7 +503,8 @@ impl SignIn {
             None => None,
         };
         let next = self.identity.verifier.next_attempt(account, &kind, now).await?;
-        Ok(Some(Choice { kind, name, digits, delivery, next_attempt: next }))
+        let is_token = factors.iter().all(|factor| described_kind(user, factor) == hotp::KIND);
+        Ok(Some(Choice { kind, is_token, name, digits, delivery, next_attempt: next }))
     }
 
     /// Returns whether the request comes from one of the account's trusted browsers.

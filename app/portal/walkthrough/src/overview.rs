@@ -121,7 +121,6 @@ fn step_card(step: Step, number: usize) -> AnyView {
     let position = match state {
         StepState::Next if number == 1 => t!("factor-first"),
         StepState::Next => t!("factor-next"),
-        StepState::Skipped => t!("factor-skipped"),
         StepState::Closed => t!("factor-step", number = number),
         StepState::Passed => t!("factor-verified"),
     };

@@ -6,7 +6,7 @@ use postern_core::rules::SignUp;
 use postern_web::ui::Learner;
 use postern_web::ui::prelude::*;
 
-use crate::attacks::{Attack, AttackLog, AttackOutcome, AttackServices, AttackState, FAKE_SITE, Target};
+use crate::attacks::{Answer, Attack, AttackLog, AttackOutcome, AttackServices, AttackState, FAKE_SITE, Target};
 use crate::company::CompanyViews;
 use crate::comparison::Comparison;
 use crate::paths::RESULTS;
@@ -22,10 +22,11 @@ pub fn routes(store: StoreKind) -> Router<IdentityServices> {
         .merge(form::<RunAttacks>(RESULTS))
 }
 
-/// One method's row in the results table. `target` is `None` if the visitor skipped the method.
+/// One method's row in the results table. `target` is `None` unless the visitor has a verified method of this kind.
 struct Row {
     step: Step,
     target: Option<Target>,
+    was_removed: bool,
 }
 
 /// What the banner at the end of the results page offers, once all attacks have run.
@@ -59,7 +60,8 @@ fn load_rows(attacks: &AttackServices, visitor: &Visitor, state: &SessionState, 
     let mut rows = Vec::new();
     for step in Step::all() {
         let target = Target::from_log(attacks, visitor, state, &step.kind, log);
-        rows.push(Row { step, target });
+        let was_removed = log.has_answer(&step.kind) && state.factor_by_kind(&step.kind).is_none();
+        rows.push(Row { step, target, was_removed });
     }
     rows
 }
@@ -199,13 +201,14 @@ fn column_heading(attack: Attack) -> AnyView {
     view! { <th scope="col">{attack.name()}" "<span class="result-detail">{meaning}</span></th> }.into_any()
 }
 
-fn step_row(Row { step, target }: Row, comparison: Option<Comparison>) -> AnyView {
+fn step_row(Row { step, target, was_removed }: Row, comparison: Option<Comparison>) -> AnyView {
     let (door, cells) = if let Some(target) = target {
         let cells = Attack::ALL.map(|attack| attack_cell(&target, attack, step.page));
         (StepState::Passed, cells.into_any())
     } else {
-        let cell = view! { <td colspan="2"><Badge text=t!("factor-skipped") />" "{step_link(step.page)}</td> };
-        (StepState::Skipped, cell.into_any())
+        let text = if was_removed { t!("results-removed") } else { t!("factor-not-tried") };
+        let cell = view! { <td colspan="2"><Badge text />" "{step_link(step.page)}</td> };
+        (StepState::Closed, cell.into_any())
     };
 
     view! {
@@ -237,8 +240,11 @@ fn evidence(target: &Target, attack: Attack, outcome: AttackOutcome) -> AnyView 
 
     let facts = match attack {
         Attack::Replay => [
-            (t!("attack-copy"), copied_answer(target)),
-            (t!("manage-last-used"), view! { <TimeOfDay at=target.used_at /> }.into_any()),
+            (t!("attack-copy"), target.replayed().map(|answer| copied_answer(target, answer)).into_any()),
+            (
+                t!("attack-copy", "accepted"),
+                target.replayed().map(|it| view! { <TimeOfDay at=it.accepted_at /> }).into_any(),
+            ),
         ],
         Attack::Phishing if target.is_passkey() => {
             [(t!("attack-wrong-site", "signed-for"), fake_site), (t!("attack-wrong-site", "expected"), portal)]
@@ -260,8 +266,8 @@ fn evidence(target: &Target, attack: Attack, outcome: AttackOutcome) -> AnyView 
 }
 
 /// Renders the used code or signature that the replay attack has sent again.
-fn copied_answer(target: &Target) -> AnyView {
-    let answer = target.used_answer.as_deref().unwrap_or_default();
+fn copied_answer(target: &Target, answer: &Answer) -> AnyView {
+    let answer = answer.text.expose().as_str();
     if !target.is_passkey() {
         return view! { <Digits code=answer /> }.into_any();
     }
@@ -298,7 +304,7 @@ pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: Company
     ] {
         let rows = Step::all().into_iter().enumerate().map(|(index, step)| {
             let target = (index < 2).then(|| Target::sample(step.kind.clone(), outcomes));
-            Row { step, target }
+            Row { step, target, was_removed: false }
         });
 
         let contents = vec![t!("results-holds", "address")];

@@ -6,7 +6,7 @@
 
 use async_trait::async_trait;
 use postern_core::engine::Result;
-use postern_core::factor::{Factor, Submission};
+use postern_core::factor::{Factor, Submission, hotp};
 use postern_core::model::{
     Code, FactorKind, FactorRecord, FactorState, NextAttempt, Refusal, Secret, SessionContext, Timestamp, UserId,
 };
@@ -58,6 +58,8 @@ impl FactorAnswer {
 pub struct Choice {
     /// The kind of factor. One choice covers all of the user's factors of this kind.
     pub kind: FactorKind,
+    /// Whether every factor of this kind is a hardware token, which can be time-based too.
+    pub is_token: bool,
     /// The user-assigned name, if the account has exactly one factor of this kind.
     pub name: Option<String>,
     /// The code length, if it is the same for all the user's factors of this kind.
@@ -66,6 +68,13 @@ pub struct Choice {
     pub delivery: Option<Delivery>,
     /// Whether wrong answers delay or prevent the next attempt.
     pub next_attempt: NextAttempt,
+}
+
+impl Choice {
+    /// Returns the kind whose name and icon describe this choice.
+    pub fn described_kind(&self) -> FactorKind {
+        if self.is_token { hotp::KIND } else { self.kind.clone() }
+    }
 }
 
 /// Delivers one-time codes for sign-in and step-up.

@@ -371,6 +371,10 @@ async fn reverting_email_change_requires_older_factor_and_invalidates_later_link
     let emails =
         app.notifications_sent_by(async { ada.submit_factor(&totp(&phone.code(app.now()))).await.done() }).await;
     assert_eq!((emails[0].to.to_string().as_str(), link_token_in(&emails[0])), ("carol@example.net", None));
+    assert_eq!(
+        (&emails[1].to, emails[1].subject.expose()),
+        (&crate::harness::address(ADA), emails[0].subject.expose())
+    );
     assert!(!intruder.has_valid_session().await);
 
     let account = app.portal.admin.inspection().account(&ADA).await.done();

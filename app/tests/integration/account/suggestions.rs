@@ -23,6 +23,8 @@ async fn another_device_is_suggested_while_the_only_factor_is_bound_to_one() {
 
         ada.register(&mut Authenticator { transports: vec![transport], backup, ..Authenticator::new(1) }).await;
         app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
+        assert_eq!(suggestion().await, Some(Suggestion::ReplaceUnsavedCodes));
+        app.portal.recovery_codes.mark_saved(&ada.signed_in()).await.done();
         assert_eq!(suggestion().await, expected);
 
         ada.enrol_totp().await;

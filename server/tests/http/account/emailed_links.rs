@@ -97,7 +97,20 @@ async fn previous_email_address_can_be_restored_in_any_session_state() {
         let page = browser.submit(&page, "/forms/not-me/restore", &[]).await;
         let account = testkit::account::pass_totp_step(&mut browser, &page, &owner.next_code(&app)).await;
         assert!(account.path == "/account" && account.text().contains(ADA), "{cookie:?}: {}", account.text());
+        assert!(account.text().contains("Your email address has been restored."), "{}", account.text());
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn report_page_names_a_recovery_code() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let codes = testkit::account::new_recovery_codes(&mut owner.browser).await;
+    owner.browser.post_form("/forms/step-up/recovery", &[("code", &codes[0])]).await;
+
+    let page = open_report(&mut app.browser(), &emailed_link(&app, ADA, "recovery code was used").await).await;
+
+    assert_eq!(page.texts("dd strong"), ["Used a recovery code"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

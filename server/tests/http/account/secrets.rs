@@ -68,7 +68,8 @@ on_each_store! {
         result_page.page(200, "Save your recovery codes");
         let codes = result_page.texts("#codes code");
         assert_eq!(codes.len(), 10, "{codes:?}");
-        let page = browser.open("/account").await;
+        let page = browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
+        assert_eq!(page.path, "/account");
         let added = "Authenticator app has been added.";
         assert!(page.flash_message().expect("a message").contains(added), "{:?}", page.flash_message());
         let page = browser.open("/account/security").await;

@@ -3,8 +3,8 @@
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{
-    ADA, Owner, SECURITY, factor_id, forms, is_signed_in, new_recovery_codes, pass_email_step, pending_sign_in,
-    signed_in,
+    ADA, Owner, SECURITY, emailed_link, factor_id, forms, is_signed_in, new_recovery_codes, open_report,
+    pass_email_step, pending_sign_in, signed_in,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -135,7 +135,7 @@ async fn steps_for_a_lost_phone_return_to_the_guide() {
     let page = browser.open(links.iter().find(|href| href.contains(&app_id)).expect("a link")).await;
     let page = browser.submit(&page, forms::REMOVE, &[]).await;
     assert_eq!(page.path, LOST);
-    assert!(page.flash_message().expect("a message").contains("Authenticator app has been removed."));
+    assert!(page.flash_message().expect("a message").contains("The method “Authenticator app” has been removed."));
 }
 
 #[tokio::test]
@@ -152,4 +152,150 @@ async fn guide_asks_a_stale_session_only_for_the_method_that_its_owner_chose() {
     let code = owner.next_code(&app);
     let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
     assert_eq!((page.path.as_str(), page.texts(".lost-steps > li").len()), (LOST, 3));
+}
+
+#[tokio::test]
+async fn removing_the_method_of_this_session_is_confirmed_on_the_sign_in_page() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let enrolment = owner.browser.api_post("/hotp", json!({})).await.expect(201);
+    let token = testkit::phone::Phone::scan(enrolment["uri"].as_str().expect("a link"));
+    owner.browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await.expect(200);
+    app.advance(30);
+    let mut browser = owner.sign_in_again(&app, ADA).await;
+
+    let id = factor_id(&mut browser, "totp").await;
+    let removed = browser.post_form(forms::REMOVE, &[("factor", &id)]).await;
+    let page = browser.follow(removed).await;
+
+    assert_eq!(page.path, "/sign-in");
+    assert!(page.text().contains("The method has been removed."), "{}", page.text());
+}
+
+#[tokio::test]
+async fn suspended_recovery_codes_are_reviewed_instead_of_replaced() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    new_recovery_codes(&mut owner.browser).await;
+    let page = open_report(&mut owner.browser, &emailed_link(&app, ADA, "new recovery codes").await).await;
+    owner.browser.submit(&page, "/forms/not-me", &[]).await;
+    app.advance(30);
+    let mut browser = owner.sign_in_again(&app, ADA).await;
+
+    let refused = browser.post_form(forms::NEW_CODES, &[]).await;
+    let page = browser.follow(refused).await;
+    let message = page.flash_message().expect("a message");
+    assert!(message.contains("suspended") && !message.contains("Sign in"), "{message}");
+    assert!(!page.has_form(forms::NEW_CODES));
+
+    let page = browser.submit(&page, "/forms/account/keep-factor", &[]).await;
+    assert_eq!(page.flash_message().as_deref(), Some("You can use the method “Recovery codes” again."));
+    testkit::account::wait_for_emails(&app, ADA, "A suspended sign-in method works again", 1).await;
+}
+
+#[tokio::test]
+async fn first_recovery_codes_count_only_once_their_owner_has_saved_them() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = Owner::sign_up(&app, ADA).await.browser;
+    let sheet = browser.post_form(forms::NEW_CODES, &[]).await;
+
+    assert!(browser.open("/account").await.has_form(forms::NEW_CODES), "the home page suggests getting codes");
+    let codes = browser.open(SECURITY).await.texts("#codes").concat();
+    assert!(codes.contains("Get recovery codes") && !codes.contains("10 of 10"), "{codes}");
+
+    let page = browser.submit(&sheet, forms::KEEP_CODES, &[]).await;
+    assert!(page.text().contains("10 of 10 codes left"), "{}", page.text());
+    assert!(!browser.open("/account").await.has_form(forms::NEW_CODES));
+}
+
+#[tokio::test]
+async fn first_recovery_codes_work_without_a_confirmation_and_then_count_as_saved() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let codes = owner.browser.post_form(forms::NEW_CODES, &[]).await.texts("#codes code");
+
+    let (mut browser, _) = sign_in_with_recovery_code(&app, &codes[0]).await;
+
+    assert!(browser.open(SECURITY).await.text().contains("9 of 10 codes left"));
+}
+
+#[tokio::test]
+async fn confirming_recovery_codes_never_leads_to_another_site() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = Owner::sign_up(&app, ADA).await.browser;
+
+    for next in ["https://evil.example/", "//evil.example", ""] {
+        let response = browser.post_form(forms::KEEP_CODES, &[("next", next)]).await;
+        assert_eq!(response.location().as_deref(), Some(SECURITY), "{next}");
+    }
+}
+
+#[tokio::test]
+async fn guide_sends_nobody_to_an_administrator_for_a_token_that_they_added_themselves() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
+    let token = testkit::phone::Phone::scan(enrolment["uri"].as_str().expect("a link"));
+    browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await.expect(200);
+
+    let advice = browser.open(LOST).await.texts("#add > p");
+
+    assert_eq!(advice, ["A new token can be added only after the lost one is removed."]);
+}
+
+#[tokio::test]
+async fn time_based_hardware_token_is_never_called_an_app() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let tokens = app.services().organisation.management.hardware_tokens();
+    let file = "serial,seed,type,digits,period\nTK1,3132333435363738393031323334353637383930,totp,6,30";
+    tokens.import(file.to_owned().into(), String::new().into()).await.expect("a valid file");
+    tokens.assign("TK1", Some(&ADA)).await.expect("a free token");
+    let code = || postern_testing::otp::code("SHA1", 6, b"12345678901234567890", app.unix_time() / 30);
+    let first = code();
+    app.advance(30);
+    let page = browser.open("/account/hardware-token?serial=TK1").await;
+    browser.post(&page, "/forms/account/hardware-token", &[("code", &first), ("next_code", &code())]).await;
+    let methods = browser.open(SECURITY).await.texts("#factors").concat();
+    assert!(methods.contains("Token TK1") && !methods.contains("Not used yet"), "{methods}");
+    assert!(browser.open(LOST).await.text().contains("For a new hardware token, contact"));
+
+    let mut browser = pending_sign_in(&app, ADA).await;
+    let page = browser.open("/sign-in").await;
+    let page = browser.submit(&page, forms::TOTP, &[("code", "000000")]).await;
+    assert_eq!(page.texts(".challenge h2, .challenge label[for]"), ["Hardware token", "Code from the token"]);
+    assert!(page.flash_message().expect("a message").contains("your token shows"));
+
+    app.advance(30);
+    testkit::account::pass_totp_step(&mut browser, &page, &code()).await;
+    let activity = browser.open("/account/activity").await.texts("main").concat();
+    assert!(activity.contains("Added Hardware token") && activity.contains("Signed in with Hardware token"));
+    assert!(!activity.contains("Authenticator app"), "{activity}");
+}
+
+#[tokio::test]
+async fn deleting_an_account_says_what_stays() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+
+    let page = browser.open("/account/delete").await;
+    let kept = page.texts(".kept-data li").concat();
+    assert!(kept.contains("Delete vault") && kept.contains("audit log"), "{}", page.text());
+    assert_eq!(page.attributes(".kept-data a", "href"), ["/vault"]);
+
+    let page = browser.submit(&page, forms::DELETE, &[("address", ADA)]).await;
+    testkit::account::wait_for_emails(&app, ADA, "account was deleted", 1).await;
+    let email = app.mail.received().into_iter().find(|email| email.subject.contains("deleted")).expect("an email");
+    for text in [page.flash_message().expect("a message"), email.text] {
+        assert!(text.contains("vault") && !text.contains("all its data"), "{text}");
+    }
+}
+
+#[tokio::test]
+async fn exported_file_is_named_after_its_content() {
+    let app = TestApp::open(Backend::Embedded).await;
+
+    let file = signed_in(&app, ADA).await.post_form(forms::EXPORT, &[]).await;
+
+    assert!(file.header("content-disposition").expect("a download").contains("account-data.json"));
 }

@@ -103,7 +103,7 @@ on_each_store! {
         let deleted = owner.browser.post_form(forms::DELETE, &[("address", ADA), ("release", "yes")]).await;
         let deleted = owner.browser.follow(deleted).await;
         deleted.page(200, "Sign in");
-        assert!(deleted.flash_message().expect("a message").contains("Your account and all its data have been deleted"));
+        assert!(deleted.flash_message().expect("a message").contains("Your account has been deleted."));
         assert!(!is_signed_in(&owner.browser, &before).await);
         assert_signed_out(&mut other).await;
         assert_eq!(session_count(&mut stranger).await, 1);

@@ -72,6 +72,7 @@ on_each_store! {
         let rejected = browser.submit(&page, FORM, &[("answer", &response)]).await;
         assert!(rejected.text().contains("No account has this passkey."), "{}", rejected.text());
         assert!(rejected.text().contains("don’t delete it, and contact it@example.org."), "{}", rejected.text());
+        assert!(rejected.text().contains("A passkey from the walkthrough"), "{}", rejected.text());
         assert!(rejected.texts(REMOVED_PASSKEY).is_empty());
 
         let rejected = browser.submit(&rejected, FORM, &[("answer", "")]).await;

@@ -49,7 +49,7 @@ async fn adding_a_first_passkey_returns_to_the_vault_after_the_recovery_codes() 
 
     let codes = create_passkey(&mut browser, &page).await;
 
-    assert_eq!(codes.attributes(".next-step a", "href"), ["/vault"]);
+    assert_eq!(browser.submit(&codes, forms::KEEP_CODES, &[]).await.path, "/vault");
 }
 
 #[tokio::test]

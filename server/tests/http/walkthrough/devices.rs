@@ -121,3 +121,18 @@ async fn signed_in_user_sees_no_walkthrough_diagram_or_attacks() {
     page.page(200, "Your authenticator app works");
     assert!(page.texts(".drawing, .findings, .attack").is_empty());
 }
+
+/// Without JavaScript, the button keeps the code that was current when the page was loaded.
+#[tokio::test(flavor = "multi_thread")]
+async fn outdated_code_of_the_demo_authenticator_is_not_blamed_on_a_clock() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    let page = browser.open("/totp").await;
+    let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
+    app.advance(100);
+
+    let refused = browser.post_form(forms::CHECK_TOTP, &[("answer", &shown_code(&page).expect("a code"))]).await;
+    let page = browser.follow(refused).await;
+
+    assert_eq!(page.texts("[role=alert] .note-title"), ["That code is not correct."]);
+}

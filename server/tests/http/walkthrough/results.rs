@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use postern_testing::MemoryStore;
+use testkit::account::forms::SEND as SEND_SIGN_IN_CODE;
 use testkit::app::{Backend, TestApp};
 use testkit::on_each_store;
 use testkit::portal::TestPortal;
 use testkit::visit::{ADDRESS, begin_totp, enrol_totp, forms, verify_address, visitor};
 
-use super::devices::{enrol, verify_email};
+use super::devices::{enrol, shown_code, verify_email};
 
 const RESULTS: &str = "/try/results";
 const RUN_ATTACKS: &str = "/forms/try/attacks";
@@ -61,7 +62,7 @@ async fn next_step_link_jumps_over_completed_and_skipped_steps() {
 
     let page = browser.open("/passkeys").await;
     let page = browser.submit(&page, "/forms/passkeys/demo-key", &[]).await;
-    assert_eq!(page.texts(".rail-small")[..3], ["Skipped"; 3]);
+    assert_eq!(page.texts(".rail-small")[..3], ["Not tried yet"; 3]);
     assert_eq!(page.attributes(".next-step a", "href"), [RESULTS]);
     assert_eq!(browser.open("/").await.attributes(".next-step a", "href"), [RESULTS]);
 
@@ -127,4 +128,87 @@ async fn results_of_a_real_portal_lead_to_an_account_and_its_recovery_codes() {
     let page = browser.submit(&page, "/forms/account/keep", &[]).await;
     let offer = page.attribute(".nudge form", "action").expect("an offer of recovery codes");
     assert_eq!(browser.post(&page, &offer, &[]).await.texts("#codes code").len(), 10);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn replay_keeps_its_evidence_when_the_method_is_used_again() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    let page = enrol(&mut browser, "/hotp").await;
+    let page = browser.submit(&page, "/forms/try/hotp/replay", &[]).await;
+    let evidence = browser.open(RESULTS).await.texts(".evidence dd");
+    assert_eq!(evidence.len(), 2);
+
+    app.advance(120);
+    let code = shown_code(&page).expect("the next code");
+    browser.submit(&page, forms::CHECK_HOTP, &[("code", &code)]).await;
+
+    assert_eq!(browser.open(RESULTS).await.texts(".evidence dd"), evidence);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn removed_method_is_called_removed_and_leaves_no_results_to_its_successor() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    let page = enrol(&mut browser, "/totp").await;
+    browser.post_form(RUN_ATTACKS, &[]).await;
+
+    browser.submit(&page, forms::REMOVE_TOTP, &[]).await;
+    let badges = browser.open(RESULTS).await.texts(".results-table .pill");
+    assert_eq!(badges, ["Not tried yet", "Removed", "Not tried yet", "Not tried yet"]);
+
+    let page = enrol(&mut browser, "/totp").await;
+    assert_eq!(page.texts(".attack button"), ["Simulate a replay", "Simulate phishing"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn replay_is_refused_as_used_after_the_method_was_confirmed_again_elsewhere() {
+    for form in ["/forms/account/keep/totp", "the API"] {
+        let app = TestApp::demo(Backend::Embedded).await;
+        let mut browser = visitor(&app).await;
+        enrol(&mut browser, "/totp").await;
+        app.advance(11 * 60);
+
+        let code = shown_code(&browser.open("/totp").await).expect("a new code");
+        if form.starts_with('/') {
+            browser.post_form(form, &[("code", &code)]).await;
+        } else {
+            testkit::visit::verify_totp(&mut browser, &code).await.expect(200);
+        }
+        browser.post_form(RUN_ATTACKS, &[]).await;
+
+        let reasons = browser.open(RESULTS).await.texts("[data-attack=Replay] b");
+        assert_eq!(reasons, ["Each code works only once."], "{form}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn requesting_a_sign_in_code_late_in_the_session_keeps_the_methods_and_their_deadline() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    enrol(&mut browser, "/totp").await;
+    app.advance(46 * 60);
+
+    let page = browser.open("/sign-in").await;
+    browser.submit(&page, SEND_SIGN_IN_CODE, &[("address", ADDRESS)]).await;
+
+    browser.open(RESULTS).await.page(200, "You tried 1 of 4 sign-in methods");
+    app.advance(15 * 60);
+    browser.get(RESULTS).await.page(401, "Your session has ended");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn lesson_stays_while_the_form_for_a_different_address_is_open() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    let page = verify_email(&mut browser, "/email-code").await;
+
+    let opened = browser.submit(&page, forms::SWITCH_EMAIL, &[]).await;
+    let refused = browser.submit(&opened, forms::SEND, &[("address", "ada@")]).await;
+    assert!(refused.text().contains("That is not an email address."), "{}", refused.text());
+
+    for page in [opened, refused] {
+        assert!(page.has_form(forms::SEND) && page.has_form(forms::BEGIN_TOTP), "{}", page.text());
+        assert_eq!(page.texts(".attack h3").len(), 2);
+    }
 }

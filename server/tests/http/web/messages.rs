@@ -55,8 +55,9 @@ on_each_store! {
 
         let code = wait_for_code(&app, ADA, 0).await;
         let verified = browser.submit(&sent, "/forms/email-code/check", &[("code", &code)]).await;
-        browser.submit(&verified, "/forms/email-code/another", &[]).await.page(200, "Confirm your email address");
-        browser.open("/email-code").await.page(200, "Confirm your email address");
+        assert!(!verified.has_form("/forms/email-code/send"));
+        assert!(browser.submit(&verified, "/forms/email-code/another", &[]).await.has_form("/forms/email-code/send"));
+        assert!(browser.open("/email-code").await.has_form("/forms/email-code/send"));
     }
 
     async fn flash_message_expires_after_two_minutes(backend: Backend) {

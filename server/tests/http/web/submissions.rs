@@ -291,10 +291,25 @@ async fn way_back(browser: &mut Browser, action: &str, referer: &str) -> String 
 async fn page_that_is_too_old_leads_back_to_itself_with_its_query() {
     let app = TestApp::open(Backend::Embedded).await;
     let origin = app.services().backend.origin();
+    let mut browser = signed_in(&app, ADA).await;
 
     for page in ["/account/security", "/admin/people?search=ada%40example.org"] {
-        assert_eq!(way_back(&mut app.browser(), NEW_RECOVERY_CODES, &format!("{origin}{page}")).await, page);
+        assert_eq!(way_back(&mut browser, NEW_RECOVERY_CODES, &format!("{origin}{page}")).await, page);
     }
+}
+
+#[tokio::test]
+async fn old_form_of_an_ended_session_says_that_the_session_has_ended() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut visitor = testkit::visit::visitor(&app).await;
+    begin_totp(&mut visitor).await;
+    let lesson = visitor.open("/totp").await;
+    let mut owner = signed_in(&app, ADA).await;
+    let deletion = owner.open("/account/delete").await;
+    app.advance(3601);
+
+    visitor.post(&lesson, CHECK_TOTP, &[("code", "123456")]).await.page(401, "Your session has ended");
+    owner.post(&deletion, forms::DELETE, &[("address", ADA)]).await.page(401, "You are signed out");
 }
 
 #[tokio::test]

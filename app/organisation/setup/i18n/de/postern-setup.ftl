@@ -17,7 +17,6 @@ webauthn-already-registered = Dieser Passkey ist schon registriert.
 
 recovery-codes-title = Wiederherstellungscodes
 recovery-codes-heading = Speichern Sie Ihre Codes
-recovery-codes-saved = Ich habe sie gespeichert
 
 ## Set-up: the first administrator
 

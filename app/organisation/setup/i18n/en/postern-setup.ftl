@@ -17,7 +17,6 @@ webauthn-already-registered = That passkey is already registered.
 
 recovery-codes-title = Recovery codes
 recovery-codes-heading = Save your recovery codes
-recovery-codes-saved = I’ve saved them
 
 ## Set-up: the first administrator
 

@@ -17,7 +17,6 @@ webauthn-already-registered = Cette clé d’accès est déjà enregistrée.
 
 recovery-codes-title = Codes de récupération
 recovery-codes-heading = Conservez vos codes de récupération
-recovery-codes-saved = Je les ai enregistrés
 
 ## Set-up: the first administrator
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use postern_admin::status_api::Process;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
-use postern_sign_in::factors::recovery::{NewRecoveryCodes, RecoverySheet, SHEET_SCRIPTS};
+use postern_sign_in::factors::recovery::{NewRecoveryCodes, RecoverySheet, SHEET_SCRIPTS, saved_form};
 use postern_web::ui::prelude::*;
 
 use super::layout::{ServerState, SetupPage, Step};
@@ -47,7 +47,7 @@ pub(super) fn CodesPage(
         <SetupPage step=Step::RecoveryCodes server>
             <Heading title=t!("recovery-codes-heading") lede=t!("setup-codes-intro") />
             <RecoverySheet set portal origin address />
-            <p class="next-step"><ButtonLink label=t!("recovery-codes-saved") href=Page::ADMIN.path() /></p>
+            <div class="next-step">{saved_form(Page::ADMIN.to_string(), Kind::default())}</div>
         </SetupPage>
     }
 }

@@ -1,5 +1,6 @@
 //! `/account/delete`: deletes the account after the user confirms by entering their email address.
 
+use postern_core::rules::Availability;
 use postern_web::ui::prelude::*;
 
 use super::flash::redirect_if_factor_missing;
@@ -75,6 +76,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, warnings: Vec<Messa
             <Card>
                 <h2>{t!("delete-account-deleted-data-title")}</h2>
                 <ul class="points">{deleted_items}</ul>
+                {kept_data()}
                 <ButtonForm repeatable=true action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
                 <PostForm action=Delete::PATH class="aside">
                     {release}
@@ -91,6 +93,29 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, warnings: Vec<Messa
             <p class="footnote"><a href=Page::PROFILE.path()>{t!("delete-account-back")}</a></p>
         </FormPage>
     }
+}
+
+/// Lists what outlives the account. The server cannot tell whose vault is whose, so only the owner can delete theirs.
+fn kept_data() -> AnyView {
+    let features = use_context::<Site>().map(|site| site.features());
+    let vault = features.is_none_or(|features| features.vault != Availability::Off).then(|| {
+        let link = view! { <a href=Page::VAULT.path()>{t!("delete-account-keeps", "open-vault")}</a> };
+        view! { <li>{embed(&t!("delete-account-keeps", "vault", link = SLOT), link)}</li> }
+    });
+    let api_keys = features
+        .is_none_or(|features| features.mfa_api != Availability::Off)
+        .then(|| view! { <li>{t!("delete-account-keeps", "api-keys")}</li> });
+
+    view! {
+        <h2>{t!("delete-account-keeps")}</h2>
+        <ul class="points kept-data">
+            {vault}
+            {api_keys}
+            <li>{t!("delete-account-keeps", "audit-log")}</li>
+            <li>{t!("delete-account-keeps", "address")}</li>
+        </ul>
+    }
+    .into_any()
 }
 
 struct DeleteWording;

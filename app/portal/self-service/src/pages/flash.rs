@@ -14,6 +14,7 @@ pub(super) enum AccountOutcome {
     NameChanged,
     FactorRenamed,
     FactorRemoved(String),
+    FactorKept(String),
     KeyApproved,
     /// A passkey was verified in order to show its approval code. This holds the passkey's ID and name, because the
     /// person may have used another passkey than the one they selected.
@@ -41,6 +42,7 @@ impl AccountOutcome {
             Self::NameChanged => message!("account-name-changed"),
             Self::FactorRenamed => Message::title_only(t!("account-renamed")),
             Self::FactorRemoved(name) => Message::title_only(t!("account-factor-removed", name = name)),
+            Self::FactorKept(name) => Message::title_only(t!("account-factor-kept", name = name)),
             Self::KeyApproved => message!("recovery-approved"),
             Self::KeyVerified(_, name) => message!("security-key-verified", name = name),
             Self::SessionEnded => Message::title_only(t!("account-session-ended")),
@@ -105,6 +107,7 @@ pub fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Op
 
     Some(NoteView::done(match flash.outcome() {
         Some(Outcome::AccountCreated) => Message::title_only(t!("account-account-created")),
+        Some(Outcome::AddressRestored) => message!("account-address-restored"),
         Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),
         Some(Outcome::SteppedUp | Outcome::SubmitAgain) => message!("step-up-confirmed"),
         Some(Outcome::CodesRenewed) => message!("account-codes-renewed"),

@@ -209,8 +209,12 @@ fn nudge(suggestion: Suggestion) -> AnyView {
             let action = link(t!("add-factor-heading"), Page::ADD_FACTOR);
             (IconName::ShieldCheck, t!("suggest-factor"), t!("suggest-factor", "text").into_any(), action)
         }
-        Suggestion::GetRecoveryCodes { left } => {
-            let text = if left == 0 { t!("suggest-codes", "text") } else { t!("suggest-codes", "few") };
+        Suggestion::GetRecoveryCodes { .. } | Suggestion::ReplaceUnsavedCodes => {
+            let text = match suggestion {
+                Suggestion::GetRecoveryCodes { left: 0 } => t!("suggest-codes", "text"),
+                Suggestion::GetRecoveryCodes { .. } => t!("suggest-codes", "few"),
+                _ => t!("suggest-codes", "unsaved"),
+            };
             let label = t!("suggest-codes", "action");
             let action = view! { <ButtonForm action=NEW_RECOVERY_CODES label /> };
             (IconName::FileText, t!("suggest-codes"), text.into_any(), action.into_any())

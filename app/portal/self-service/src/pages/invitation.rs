@@ -44,7 +44,7 @@ async fn load_page(visitor: Visitor, State(AccountPages { sign_in, accounts, .. 
     let signed_in_as = if visitor.context.is_signed_in() { visitor.state().await?.address()? } else { None };
     let signed_in_as = signed_in_as.map(|address| address.to_string());
     let page = view! { <InvitationPage offer applications signed_in_as ticket portal=site().name() /> };
-    Ok(Reply::page(t!("invitation-title"), &[], page))
+    Ok(Reply::page(t!("invitation-title"), &["webauthn.js"], page))
 }
 
 fn void_link(refusal: &Refusal) -> Reply {
@@ -101,6 +101,9 @@ pub(super) fn InvitationPage(
             <Heading title lede />
             {(!applications.is_empty()).then(|| view! { <Applications names=applications /> })}
             {switch}
+            <div class="says" data-says=""></div>
+            <NoteTemplate when="no-passkeys" note=NoteView::wait(message!("invitation-no-passkeys")) />
+            <NoScript><p class="panel">{t!("invitation-no-passkeys", "no-script")}</p></NoScript>
             <ButtonForm action=AcceptInvitation::PATH label=t!("invitation-accept") hidden />
             <p class="footnote">
                 {t!("invitation-valid-until", time = time::day_and_time(expires_at))}

@@ -29,6 +29,8 @@ pub fn routes() -> Router<AccountPages> {
 pub struct LostDevice {
     pub methods: Vec<Method>,
     pub codes_left: usize,
+    /// Whether an admin has assigned a hardware token, which its owner therefore cannot replace alone.
+    pub has_assigned_token: bool,
     /// Whether the session may make changes without a step-up.
     pub is_confirmed: bool,
     /// Whether the session has recently verified an approved passkey.
@@ -71,6 +73,7 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
     let lost = LostDevice {
         methods: Method::usable(state, &catalog()),
         codes_left: state.recovery_codes_left()?.unwrap_or(0),
+        has_assigned_token: !account.organisation.hardware_tokens.is_empty(),
         // Skip the choice of a factor for the step-up if the account has no second factor. Its step-up always uses an
         // email code, and that cannot have been lost with the device.
         is_confirmed: !state.has_second_factor()
@@ -209,7 +212,7 @@ fn advice(lost: &LostDevice, contact: &str) -> Vec<AnyView> {
         }
     }
 
-    if lost.methods.iter().any(|method| method.authenticator == Authenticator::Token) {
+    if lost.has_assigned_token {
         advice.push(paragraph(t!("lost-add", "token", contact = contact)));
     }
     if lost.methods.iter().any(|method| method.record.kind == hotp::KIND) {

@@ -1,7 +1,7 @@
 //! The view model of one second factor, for the lists on its owner's account pages.
 
 use postern_core::assurance;
-use postern_core::factor::{hotp, is_second_factor, passkey, totp};
+use postern_core::factor::{described_kind, hotp, is_second_factor, passkey, totp};
 use postern_core::model::{FactorLevel, FactorRecord};
 use postern_web::ui::activity::{method_added, method_used};
 use postern_web::ui::factor::FactorCatalog;
@@ -67,17 +67,15 @@ impl Method {
     pub fn new(record: &FactorRecord, state: &SessionState, catalog: &FactorCatalog) -> Self {
         // A passkey whose state is corrupt is still listed, so that its owner can remove it.
         let key = passkey::State::of(record);
-        let mut assigned = state.account().into_iter().flat_map(|account| &account.organisation.hardware_tokens);
-        let is_token = record.kind == hotp::KIND || assigned.any(|token| token.factor == record.id);
+        let kind = described_kind(state.user(), record);
         let authenticator = match &key {
             Some(key) => Authenticator::of_key(key),
-            None if is_token => Authenticator::Token,
+            None if kind == hotp::KIND => Authenticator::Token,
             None if record.kind == totp::KIND => Authenticator::App,
             None => Authenticator::Other,
         };
 
         let role = state.user().role().filter(|_| key.is_some());
-        let kind = if is_token { hotp::KIND } else { record.kind.clone() };
 
         Self {
             record: record.clone(),

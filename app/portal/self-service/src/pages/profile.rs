@@ -81,7 +81,7 @@ async fn summarize_set_name(_: SignedIn, form: SetName) -> UiResult<ActionSummar
 pub async fn export_data() -> UiResult {
     let me: SignedIn = extract().await?;
     let accounts = ExportData::state();
-    Ok(Reply::file("postern-self-service.json", &accounts.export(&me.account).await?))
+    Ok(Reply::file("account-data.json", &accounts.export(&me.account).await?))
 }
 
 #[component]

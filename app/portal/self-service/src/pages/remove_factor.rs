@@ -1,6 +1,7 @@
 //! `/account/remove`: explains and confirms the removal of a factor.
 
 use postern_core::assurance;
+use postern_core::engine::UseCaseError;
 use postern_core::factor::is_second_factor;
 use postern_core::model::{FactorLevel, FactorRecord};
 use postern_web::ui::prelude::*;
@@ -54,8 +55,16 @@ async fn remove_factor(factor: Text) -> UiResult {
 
     let state = &me.state;
     let record = factor.text().parse().ok().and_then(|id| find_removable(state, id)).ok_or(Refusal::NotEnrolled)?;
-    let removed = accounts.identity.factor_editor.remove_factor(&me.account, record.id).await;
-    removed.map(|()| AccountOutcome::FactorRemoved(record.name.clone()).redirect()).or_else(redirect_if_factor_missing)
+    if let Err(error) = accounts.identity.factor_editor.remove_factor(&me.account, record.id).await {
+        return redirect_if_factor_missing(error);
+    }
+
+    // If the removal has ended this session, only a new session can carry the confirmation to the next page.
+    let has_ended = matches!(accounts.identity.sessions.load_state(&me.account).await, Err(UseCaseError::Refused(_)));
+    if has_ended && me.replace_with_visitor_session().await.is_ok() {
+        return Ok(Reply::done(Outcome::Removed, Page::SIGN_IN));
+    }
+    Ok(AccountOutcome::FactorRemoved(record.name.clone()).redirect())
 }
 
 async fn summarize(me: SignedIn, form: RemoveFactor) -> UiResult<ActionSummary> {

@@ -202,7 +202,7 @@ fn usual_account(flash: impl Into<FlashMessage>) -> Security {
         ],
         suspended: Vec::new(),
         tokens: Vec::new(),
-        codes: Some(CodesLeft { left: 8, total: 10, created_at: ago(39_000_000), inactive: None }),
+        codes: Some(CodesLeft { left: 8, total: 10, created_at: ago(39_000_000), is_unsaved: false, inactive: None }),
         access,
         admin_tokens: Vec::new(),
         passkeys: Some(PasskeyDetails {
@@ -290,6 +290,7 @@ fn activity_and_profile(samples: &mut Samples) {
 fn lost_device(samples: &mut Samples) {
     let with = |methods: Vec<Method>| LostDevice {
         new_passkey_needs_approval: methods.iter().any(Method::is_approved_passkey),
+        has_assigned_token: methods.iter().any(|method| method.authenticator == Authenticator::Token),
         methods,
         codes_left: 7,
         is_confirmed: true,
@@ -364,8 +365,14 @@ fn change_address(samples: &mut Samples) {
 fn save_session(samples: &mut Samples) {
     let key = ClaimableFactor { record: record(1, passkey::KIND, "The blue key"), is_fresh: true };
     let app = ClaimableFactor { record: record(2, totp::KIND, "Authenticator app"), is_fresh: false };
-    let choice =
-        Choice { kind: totp::KIND, name: None, digits: Some(6), delivery: None, next_attempt: NextAttempt::Left(5) };
+    let choice = Choice {
+        kind: totp::KIND,
+        is_token: false,
+        name: None,
+        digits: Some(6),
+        delivery: None,
+        next_attempt: NextAttempt::Left(5),
+    };
     let usual = || SaveSession {
         address: Some(ADDRESS.to_owned()),
         factors: vec![key.clone(), app.clone()],

@@ -7,6 +7,7 @@
 use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::passkey;
+use postern_core::model::Code;
 use postern_core::rules::{Availability, SESSION_LIFETIME};
 use postern_identity::email::CodeForm;
 use postern_identity::factor_method::Choice;
@@ -14,6 +15,7 @@ use postern_sign_in::ChallengeTarget;
 use postern_sign_in::factors::email::FormTarget;
 use postern_sign_in::factors::email::cards::{AddressCard, AddressWording, CodeEntryCard, SentCodeView};
 use postern_sign_in::factors::email::{self, EmailCode, ResendCode, SendCode, UseAnotherAddress, VerifyCode};
+use postern_sign_in::hooks::hooks;
 use postern_sign_in::{STEP_UP_OPTIONS, SignIn, read_challenge_response};
 use postern_web::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
 use postern_web::ui::prelude::*;
@@ -152,7 +154,13 @@ async fn save_skipped(visitor: &Visitor, skipped: &[FactorId]) -> UiResult<()> {
 async fn confirm_factor(code: SecretText, answer: SecretText) -> UiResult {
     let visitor: Visitor = extract().await?;
     let ChallengeTarget { sign_in, kind, .. } = ConfirmFactor::state();
-    sign_in.step_up(&visitor.context, &read_challenge_response(&kind, &code, &answer)?).await?;
+    let answer = read_challenge_response(&kind, &code, &answer)?;
+    sign_in.step_up(&visitor.context, &answer).await?;
+
+    if let Some(hooks) = hooks() {
+        let code = Code::from_pasted(answer.text.expose()).ok().filter(|_| kind != passkey::KIND);
+        hooks.after_code(&visitor, &kind, code.as_ref().map_or(answer.text.expose(), Code::digits)).await;
+    }
     Ok(Reply::redirect(PAGE))
 }
 

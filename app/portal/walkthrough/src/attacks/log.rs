@@ -5,12 +5,13 @@ use std::collections::HashMap;
 
 use postern_core::engine::{InternalError, KIB, Result, Transaction};
 use postern_core::metrics;
-use postern_core::model::{FactorKind, Secret};
+use postern_core::model::{FactorId, FactorKind, FactorRecord, Secret, Timestamp};
 use postern_identity::sessions::tables;
 use postern_web::ui::prelude::Visitor;
 use serde::{Deserialize, Serialize};
 
 use super::outcome::{Attack, AttackOutcome};
+use crate::progress::last_used_factor;
 
 /// The size limit for a stored code or WebAuthn assertion. Allows for the longest credential ID and an RSA signature.
 const MAX_ANSWER_BYTES: usize = 6 * KIB;
@@ -19,10 +20,22 @@ const MAX_ANSWER_BYTES: usize = 6 * KIB;
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct AttackLog(HashMap<FactorKind, FactorLog>);
 
+/// What is stored about the method of one kind that the visitor has used last.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-struct FactorLog {
-    last_answer: Option<Secret<String>>,
-    outcomes: HashMap<Attack, AttackOutcome>,
+#[serde(default)]
+pub struct FactorLog {
+    factor: Option<FactorId>,
+    pub latest: Option<Answer>,
+    /// What the replay attack has sent. Later verifications replace `latest`, but not this evidence.
+    pub replayed: Option<Answer>,
+    pub outcomes: HashMap<Attack, AttackOutcome>,
+}
+
+/// A code or passkey assertion that the server has accepted from the visitor.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Answer {
+    pub text: Secret<String>,
+    pub accepted_at: Timestamp,
 }
 
 impl AttackLog {
@@ -33,17 +46,18 @@ impl AttackLog {
         Ok(stored.map(|(log, _)| log).unwrap_or_default())
     }
 
-    pub fn outcomes(&self, kind: &FactorKind) -> HashMap<Attack, AttackOutcome> {
-        self.0.get(kind).map(|log| log.outcomes.clone()).unwrap_or_default()
+    /// Returns what is stored about `factor`. It inherits nothing from another method of its kind.
+    pub fn of(&self, factor: &FactorRecord) -> FactorLog {
+        self.0.get(&factor.kind).filter(|log| log.factor == Some(factor.id)).cloned().unwrap_or_default()
+    }
+
+    /// Returns whether the visitor has verified a method of this kind, even if they have removed it since.
+    pub fn has_answer(&self, kind: &FactorKind) -> bool {
+        self.0.get(kind).is_some_and(|log| log.latest.is_some())
     }
 
     pub fn has_outcomes(&self) -> bool {
         self.0.values().any(|log| !log.outcomes.is_empty())
-    }
-
-    /// Returns the last code or passkey assertion that the visitor verified with this method.
-    pub fn last_answer(&self, kind: &FactorKind) -> Option<&str> {
-        Some(self.0.get(kind)?.last_answer.as_ref()?.expose().as_str())
     }
 }
 
@@ -54,23 +68,17 @@ pub async fn remember_answer(visitor: &Visitor, kind: &FactorKind, answer: &str)
         return;
     }
 
-    let answer = (answer.len() <= MAX_ANSWER_BYTES).then(|| Secret::new(answer.to_owned()));
-    metrics::best_effort("attack log", update(visitor, kind, |log| log.last_answer.clone_from(&answer)).await);
-}
+    let Ok(state) = visitor.state().await else { return };
+    let Some((factor, accepted_at)) = last_used_factor(&state, kind) else { return };
 
-pub async fn record_outcome(
-    visitor: &Visitor,
-    kind: &FactorKind,
-    attack: Attack,
-    outcome: AttackOutcome,
-) -> Result<(), InternalError> {
-    update(visitor, kind, |log| _ = log.outcomes.insert(attack, outcome)).await
+    let answer = (answer.len() <= MAX_ANSWER_BYTES).then(|| Answer { text: answer.to_owned().into(), accepted_at });
+    metrics::best_effort("attack log", update(visitor, factor, |log| log.latest.clone_from(&answer)).await);
 }
 
 /// Applies `change` to the attack log of one sign-in method. The write is not flushed to disk, so a crash may lose it.
-async fn update(
+pub async fn update(
     visitor: &Visitor,
-    kind: &FactorKind,
+    factor: &FactorRecord,
     change: impl Fn(&mut FactorLog) + Sync,
 ) -> Result<(), InternalError> {
     let session = &visitor.context.session;
@@ -79,7 +87,9 @@ async fn update(
     Transaction::new(visitor.site.records(), visitor.site.now())
         .run(async |tx| {
             let mut log = tx.get(&key).await?.unwrap_or_default();
-            change(log.0.entry(kind.clone()).or_default());
+            let mut entry = FactorLog { factor: Some(factor.id), ..log.of(factor) };
+            change(&mut entry);
+            log.0.insert(factor.kind.clone(), entry);
             tx.put(&key, &log, Some(session.expires_at))?;
             tx.defer();
             Ok(())

@@ -20,7 +20,7 @@ mod target;
 
 pub use cards::{attack_cards, routes};
 pub use codes::verify_oath;
-pub use log::{AttackLog, remember_answer};
+pub use log::{Answer, AttackLog, remember_answer};
 pub use outcome::{Attack, AttackOutcome, FAKE_SITE};
 pub use phishing::StandIn;
 pub use target::{AttackServices, AttackState, Target};

@@ -1,6 +1,5 @@
 //! The target of the simulated attacks: a sign-in method that the visitor has verified.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
 use postern_core::engine::Result;
@@ -10,7 +9,7 @@ use postern_sign_in::factors::email::EmailCodes;
 use postern_sign_in::factors::passkey::PasskeyService;
 use postern_web::ui::prelude::*;
 
-use super::log::{AttackLog, record_outcome};
+use super::log::{self, Answer, AttackLog, FactorLog};
 use super::outcome::{Attack, AttackOutcome};
 use super::phishing::StandIn;
 use super::{codes, replay};
@@ -47,13 +46,9 @@ pub struct Target {
     pub kind: FactorKind,
     /// The portal's real origin, as opposed to the phishing site's.
     pub origin: String,
-    pub used_at: Timestamp,
     pub is_demo_key: bool,
-    /// The last code or passkey assertion that the server accepted from the visitor, which the replay attack sends
-    /// again. `None` if none is stored.
-    pub used_answer: Option<String>,
     pub stand_in: StandIn,
-    outcomes: HashMap<Attack, AttackOutcome>,
+    log: FactorLog,
 }
 
 impl Target {
@@ -80,7 +75,6 @@ impl Target {
         log: &AttackLog,
     ) -> Option<Self> {
         let (factor, used_at) = last_used_factor(state, kind).filter(|_| state.account().is_none())?;
-        let used_answer = log.last_answer(kind).map(str::to_owned);
 
         // The phishing attack uses a simulated victim (`StandIn`), who has their own secret. Derive that secret from
         // the factor ID, so that the victim's code stays the same across requests.
@@ -89,15 +83,17 @@ impl Target {
 
         let origin = if *kind == passkey::KIND { attacks.keys.relying_party().origin } else { visitor.site.origin() };
         let is_demo_key = passkey::is_demo_key(factor);
-        Some(Self {
-            kind: kind.clone(),
-            origin,
-            used_at,
-            is_demo_key,
-            used_answer,
-            stand_in,
-            outcomes: log.outcomes(kind),
-        })
+        Some(Self { kind: kind.clone(), origin, is_demo_key, stand_in, log: log.of(factor) })
+    }
+
+    /// Returns the last code or passkey assertion that the server accepted from the visitor, if it is stored.
+    pub fn used_answer(&self) -> Option<&str> {
+        Some(self.log.latest.as_ref()?.text.expose())
+    }
+
+    /// Returns what the replay attack has sent.
+    pub const fn replayed(&self) -> Option<&Answer> {
+        self.log.replayed.as_ref()
     }
 
     pub fn is_email(&self) -> bool {
@@ -109,9 +105,9 @@ impl Target {
     }
 
     pub fn state(&self, attack: Attack) -> AttackState {
-        match (self.outcomes.get(&attack), attack) {
+        match (self.log.outcomes.get(&attack), attack) {
             (Some(&outcome), _) => AttackState::Done(outcome),
-            (None, Attack::Replay) if self.used_answer.is_none() => AttackState::NothingToReplay,
+            (None, Attack::Replay) if self.log.latest.is_none() => AttackState::NothingToReplay,
             (None, _) => AttackState::Ready,
         }
     }
@@ -130,32 +126,33 @@ impl Target {
         }
 
         let (factor, _) = last_used_factor(state, &self.kind).ok_or(Refusal::NotEnrolled)?;
-        let copy = self.used_answer.as_deref().unwrap_or_default();
-        let outcome = match attack {
-            Attack::Replay if self.is_email() => {
-                replay::email(email_codes, visitor, factor, copy, self.used_at).await?
-            }
-            Attack::Replay if self.is_passkey() => replay::passkey(visitor, factor, copy).await?,
-            Attack::Replay => codes::verify_oath(&self.kind, &factor.state, copy, self.used_at)?,
-            Attack::Phishing if self.is_email() => self.stand_in.relay_email(email_codes)?,
-            Attack::Phishing if self.is_passkey() => self.stand_in.relay_passkey(&self.origin)?,
-            Attack::Phishing => self.stand_in.relay_oath(&self.kind)?,
+        let replayed = self.log.latest.as_ref().filter(|_| attack == Attack::Replay);
+        let outcome = match replayed.map(|answer| (answer.text.expose(), answer.accepted_at)) {
+            Some((copy, at)) if self.is_email() => replay::email(email_codes, visitor, factor, copy, at).await?,
+            Some((copy, _)) if self.is_passkey() => replay::passkey(visitor, factor, copy).await?,
+            Some((copy, at)) => codes::verify_oath(&self.kind, &factor.state, copy, at)?,
+            None if self.is_email() => self.stand_in.relay_email(email_codes)?,
+            None if self.is_passkey() => self.stand_in.relay_passkey(&self.origin)?,
+            None => self.stand_in.relay_oath(&self.kind)?,
         };
 
-        Ok(record_outcome(visitor, &self.kind, attack, outcome).await?)
+        let record = |log: &mut FactorLog| {
+            log.outcomes.insert(attack, outcome);
+            log.replayed = replayed.cloned().or(log.replayed.take());
+        };
+        Ok(log::update(visitor, factor, record).await?)
     }
 
     /// Returns a target for snapshot tests. `outcomes` has the result of each attack, in the order of [`Attack::ALL`].
     #[cfg(debug_assertions)]
     pub fn sample(kind: FactorKind, outcomes: &[AttackOutcome]) -> Self {
-        Self {
-            kind,
-            origin: "http://localhost:3000".to_owned(),
-            used_at: postern_web::ui::samples::at(),
-            is_demo_key: false,
-            used_answer: Some("287082".to_owned()),
-            stand_in: StandIn { secret: [1; 32], at: postern_web::ui::samples::at() },
-            outcomes: Attack::ALL.into_iter().zip(outcomes.iter().copied()).collect(),
-        }
+        let at = postern_web::ui::samples::at();
+        let mut log = FactorLog::default();
+        log.latest = Some(Answer { text: "287082".to_owned().into(), accepted_at: at });
+        log.replayed = log.latest.clone();
+        log.outcomes = Attack::ALL.into_iter().zip(outcomes.iter().copied()).collect();
+
+        let origin = "http://localhost:3000".to_owned();
+        Self { kind, origin, is_demo_key: false, stand_in: StandIn { secret: [1; 32], at }, log }
     }
 }

@@ -38,7 +38,6 @@ fn step_link(step: Step, here: Page) -> AnyView {
     let Step { name, page, state, just_passed, .. } = step;
     let caption = match state {
         StepState::Closed => t!("factor-not-tried"),
-        StepState::Skipped => t!("factor-skipped"),
         StepState::Next => t!("factor-next"),
         StepState::Passed => t!("factor-verified"),
     };

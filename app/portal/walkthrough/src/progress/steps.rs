@@ -9,7 +9,6 @@ use crate::paths;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepState {
     Closed,
-    Skipped,
     Next,
     Passed,
 }
@@ -21,7 +20,7 @@ impl StepState {
 
     pub const fn class(self) -> &'static str {
         match self {
-            Self::Closed | Self::Skipped => "closed",
+            Self::Closed => "closed",
             Self::Next => "next",
             Self::Passed => "passed",
         }
@@ -97,12 +96,11 @@ impl Step {
 }
 
 /// Returns the state of each walkthrough step. `verified` says whether each step was passed. `reached` is the
-/// index of the step that the user has got to, so unverified steps before it count as skipped.
+/// index of the step that the user has got to, so no step before it is suggested next.
 fn step_states(verified: &[bool], reached: usize) -> impl Iterator<Item = StepState> {
     let next = (reached..verified.len()).find(|&step| !verified[step]);
     verified.iter().enumerate().map(move |(step, is_verified)| match is_verified {
         true => StepState::Passed,
-        false if step < reached => StepState::Skipped,
         false if Some(step) == next => StepState::Next,
         false => StepState::Closed,
     })

@@ -11,7 +11,7 @@ pub mod setup_key;
 pub mod totp;
 mod verifier;
 
-use crate::model::{FactorRecord, Timestamp, User};
+use crate::model::{FactorKind, FactorRecord, Timestamp, User};
 pub use verifier::{Factor, FactorWrapper, Factors, Notice, Submission, Unreadable, Verdict};
 
 /// Returns whether the user has a second factor. Recovery codes are only a fallback and do not count.
@@ -23,6 +23,13 @@ pub fn has_second_factor(user: &User) -> bool {
 /// codes.
 pub fn is_second_factor(factor: &FactorRecord) -> bool {
     factor.confirmed_at.is_some() && factor.kind != email_code::KIND && factor.kind != recovery_codes::KIND
+}
+
+/// Returns the kind by which pages, emails and logs name a factor. Every hardware token has the kind HOTP there, even
+/// if it is time-based, so that it is described as a token and not as an app.
+pub fn described_kind(user: &User, factor: &FactorRecord) -> FactorKind {
+    let mut tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
+    if tokens.any(|token| token.factor == factor.id) { hotp::KIND } else { factor.kind.clone() }
 }
 
 impl FactorRecord {

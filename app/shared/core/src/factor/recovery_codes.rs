@@ -133,6 +133,10 @@ pub struct State {
     pub created_at: Timestamp,
     /// A new set of codes that will replace this one once the user confirms that they have saved it.
     pub next: Option<Box<NextSet>>,
+    /// Whether this is a first set that its owner has neither confirmed saving nor used. The page with the codes may
+    /// never have reached them. The codes work all the same, in case it did.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_unsaved: bool,
 }
 
 /// A new set of recovery codes. The codes do not work until the user confirms that they have saved them.
@@ -187,6 +191,7 @@ impl State {
             return Verdict::Replayed { fresh_at: None };
         }
         entry.used_at = Some(now);
+        self.is_unsaved = false;
         Verdict::Correct { state: self.write() }
     }
 }
@@ -251,7 +256,7 @@ impl NewCodeSet {
             Ok(Entry { prefix, salt: unhashed.salt, hash: Secret::new(hash.expose().to_vec()), used_at: None })
         };
         let entries = self.0.iter().map(entry).collect::<Result<_, E>>()?;
-        Ok(State { cost: Argon2Params::CURRENT, entries, created_at: now, next: None })
+        Ok(State { cost: Argon2Params::CURRENT, entries, created_at: now, next: None, is_unsaved: false })
     }
 }
 

@@ -145,6 +145,12 @@ impl FactorRecord {
         Self { added_in: browser.known_name(), ..self }
     }
 
+    /// Records that adding the factor was also its first use.
+    #[must_use]
+    pub fn used_at_once(self) -> Self {
+        Self { last_used_at: self.confirmed_at, last_used_in: self.added_in.clone(), ..self }
+    }
+
     /// Returns whether the factor is confirmed, or this session is enrolling it.
     pub fn is_visible_to(&self, session: SessionHandle) -> bool {
         self.confirmed_at.is_some() || self.provenance.started_by == Some(session)

@@ -151,7 +151,7 @@ impl<'a> UserEdit<'a> {
     }
 
     /// Undoes a change of address that the owner did not make. The former address `id` becomes the account's address
-    /// again, and the address that it replaces is notified.
+    /// again, and both addresses are notified.
     ///
     /// Links that were sent to any address that the account had after the restored address stop working.
     ///
@@ -165,8 +165,9 @@ impl<'a> UserEdit<'a> {
         }
         let former = user.account.as_mut().and_then(|account| account.take_former_address(id, effects.now));
         let former = former.ok_or(Refusal::LinkExpired)?;
-        let masked = email_code::State::read(&former.record.state)?.address.masked();
-        effects.notify(user, context, &AccountChange::AddressRestored(masked))?;
+        let address = email_code::State::read(&former.record.state)?.address;
+        effects.notify(user, context, &AccountChange::AddressRestored(address.masked()))?;
+        effects.copy_to(address);
         assurance::report(user, id, former.replaced_by, effects.now);
         add_address_to_history(user)?;
         user.factors.retain(|factor| factor.kind != email_code::KIND);

@@ -163,7 +163,9 @@ impl<'a> Effects<'a> {
         factor: &FactorKind,
         change: &AccountChange,
     ) -> Result<()> {
-        self.log(user, context, factor, change.kind())?;
+        // The email kind is a placeholder here, for a change that is not about one kind of factor.
+        let described = change.factor_kind().filter(|_| *factor != email_code::KIND);
+        self.log(user, context, described.unwrap_or(factor), change.kind())?;
         Ok(self.notify(user, context, change)?)
     }
 

@@ -1,7 +1,7 @@
 //! Describes a sign-in method in notifications, reports and recoveries. A method is identified by its kind and by when
 //! it was added.
 
-use postern_core::factor::{hotp, passkey, recovery_codes, totp};
+use postern_core::factor::{described_kind, hotp, passkey, recovery_codes, totp};
 use postern_core::model::{FactorId, FactorKind, FactorRecord, Timestamp, User};
 use serde::{Deserialize, Serialize};
 
@@ -15,22 +15,18 @@ pub struct FactorSummary {
     /// The factor's name, which is used only in the audit log. Emails leave it out, because an intruder may have chosen
     /// it to mislead the reader.
     pub(super) name: String,
-    kind: FactorKind,
+    pub(super) kind: FactorKind,
     /// When its enrolment was confirmed.
     pub added_at: Timestamp,
 }
 
 impl FactorSummary {
-    /// Summarises a factor of `user`. Every hardware token is given the kind HOTP, even if it is time-based, so that it
-    /// is described as a token and not as an app.
+    /// Summarises a factor of `user`.
     pub fn new(user: &User, factor: &FactorRecord) -> Self {
-        let mut tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
-        let is_token = tokens.any(|token| token.factor == factor.id);
-
         Self {
             id: factor.id,
             name: factor.name.clone(),
-            kind: if is_token { hotp::KIND } else { factor.kind.clone() },
+            kind: described_kind(user, factor),
             added_at: factor.confirmed_at.unwrap_or(factor.added_at),
         }
     }

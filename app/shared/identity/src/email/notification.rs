@@ -9,7 +9,7 @@ use postern_core::assurance;
 use postern_core::factor::recovery_codes;
 use postern_core::model::typed_text::defang;
 use postern_core::model::{
-    BrowserName, ChangeNumber, Email, EmailAddress, EventKind, EventSource, FactorRecord, Language, Role,
+    BrowserName, ChangeNumber, Email, EmailAddress, EventKind, EventSource, FactorKind, FactorRecord, Language, Role,
     SessionHandle, Timestamp, User,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
@@ -113,6 +113,8 @@ pub enum AccountChange {
     AppPasswordRemoved(String),
     /// The account's role changed. Holds the new role, or `None` if the role was revoked.
     RoleChanged(Option<Role>),
+    /// The set-up link has created this account as the portal's first administrator.
+    PortalSetUp,
     /// A hardware token was assigned to the account. Holds its serial number.
     TokenAssigned(String),
     /// An MFA API key was handed over to the account. Holds the first characters of the key. The key's name is left
@@ -189,7 +191,7 @@ impl AccountChange {
             Self::Unblocked => EventKind::Unblocked,
             Self::AppPasswordCreated(_) => EventKind::AppPasswordCreated,
             Self::AppPasswordRemoved(_) => EventKind::AppPasswordRemoved,
-            Self::RoleChanged(_) => EventKind::RoleChanged,
+            Self::RoleChanged(_) | Self::PortalSetUp => EventKind::RoleChanged,
             Self::TokenAssigned(_) => EventKind::TokenAssigned,
             Self::ApiKeyCreated(_) => EventKind::ApiKeyCreated,
             Self::ApiKeyReceived(_) => EventKind::ApiKeyReceived,
@@ -242,6 +244,11 @@ impl AccountChange {
         }
     }
 
+    /// Returns the kind by which the factors of this change are described, if they all have the same.
+    pub(crate) fn factor_kind(&self) -> Option<&FactorKind> {
+        self.listed_factors().iter().map(|factor| &factor.kind).all_equal_value().ok()
+    }
+
     /// Returns a label for each listed factor, with the time at which it was added. After a report, the label also says
     /// what has become of the factor.
     fn labelled_factors(&self) -> Vec<(String, Timestamp)> {
@@ -264,7 +271,8 @@ impl AccountChange {
 
     fn text(&self, support: Option<&str>) -> String {
         match self {
-            Self::FactorAdded { .. } | Self::FactorKept(_) => t!("notification-enrolled", "text"),
+            Self::FactorAdded { .. } => t!("notification-enrolled", "text"),
+            Self::FactorKept(_) => t!("notification-kept", "text"),
             Self::FactorRenamed(_) => t!("notification-renamed", "text"),
             Self::FactorRemoved(_) => t!("notification-removed", "text"),
             Self::KeyCloned(_) => t!("notification-cloned", "text"),
@@ -315,6 +323,7 @@ impl AccountChange {
             Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = defang(name)),
             Self::RoleChanged(Some(role)) => t!("notification-role-changed", "granted", role = i18n::role(*role)),
             Self::RoleChanged(None) => t!("notification-role-changed", "revoked"),
+            Self::PortalSetUp => t!("notification-set-up", "text"),
             Self::AdminTokenCreated(name) => t!("notification-admin-token-created", "text", name = defang(name)),
             Self::ApplicationLocked(name) => t!("notification-application-locked", "text", name = defang(name)),
             Self::ApiKeyCreated(prefix) => t!("notification-api-key-created", "text", prefix = prefix),
@@ -516,6 +525,8 @@ impl NotificationDraft {
 
         let if_unexpected = match &report_link {
             Some(url) => Some(report_advice(url.clone(), Some(kind))),
+            // The first administrator has nobody to contact.
+            None if matches!(change, AccountChange::PortalSetUp) => Some(Advice::new(t!("mail-code", "unexpected"))),
             None => support_advice(from, kind),
         };
         let content = Content { if_unexpected, ..describe_change(from, change, &origin) };
@@ -560,6 +571,7 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
             }
             if *is_welcome { into_welcome(from, content) } else { content }
         }
+        AccountChange::FactorKept(_) => Content { heading: t!("notification-kept"), ..content },
         AccountChange::RecoveryLinkIssued(recovery) => {
             // Leave out the "From" line, because the main text already says who issued the link.
             content.panel.details = vec![t!("notification-when", time = time)];
@@ -581,6 +593,11 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
                 content.notes.push(format!("{intruder} {}", t!("notification-recovery-link-redeemed", "stopped")));
             }
             with_recovery(content, recovery)
+        }
+        AccountChange::PortalSetUp => {
+            content.panel.details = vec![t!("notification-when", time = time)];
+            let button = Some(from.link(t!("notification-set-up", "button"), "/admin"));
+            Content { heading: t!("notification-set-up", portal = from.portal), button, ..content }
         }
         AccountChange::Created(factors) => {
             // The methods joined the account when it was created, and the email already states that time.

@@ -174,7 +174,8 @@ impl HardwareTokens {
 
             user.factors.retain(|other| other.kind != kind || other.confirmed_at.is_some());
             let record = FactorRecord::confirmed(factor, kind.clone(), name.clone(), state, effects.now)
-                .with_browser(&context.browser);
+                .with_browser(&context.browser)
+                .used_at_once();
             let change = AccountChange::enrolment(user, &record, None, effects.now);
             let level = assurance::add_factor(user, record, authorized_by, handle, effects.now);
             user.record_proof(handle, Proof::new(factor, level, effects.now));

@@ -118,6 +118,12 @@ impl SessionState {
         Ok(set.map(|set| set.remaining()))
     }
 
+    /// Returns whether the account has recovery codes that its owner may never have seen.
+    pub fn has_unsaved_recovery_codes(&self) -> bool {
+        let record = self.factor_by_kind(&recovery_codes::KIND);
+        record.is_some_and(|record| recovery_codes::State::read(&record.state).is_ok_and(|set| set.is_unsaved))
+    }
+
     /// When this session last verified a factor.
     pub fn verified_at(&self, factor: FactorId) -> Option<Timestamp> {
         let proofs = self.user.proofs(self.session.handle).iter();

@@ -9,7 +9,7 @@ use postern_core::engine::{
     self, CountedAttempt, InternalError, RecordKey, Records, Result, Transaction, UseCaseError, VerificationContext,
     Verified,
 };
-use postern_core::factor::{Factors, Notice, Submission, recovery_codes};
+use postern_core::factor::{Factors, Notice, Submission, described_kind, recovery_codes};
 use postern_core::metrics;
 use postern_core::model::{
     BrowserName, EventKind, FactorKind, FactorLevel, FactorRecord, NextAttempt, Proof, Refusal, SessionContext,
@@ -288,6 +288,7 @@ impl VerificationContext for UserVerification<'_> {
             None => EventKind::Passed,
         };
         let factor = user.factor(*id).ok_or(Refusal::NotEnrolled)?;
+        let described = described_kind(user, factor);
         let enrolment = (event == EventKind::Enrolled).then(|| AccountChange::enrolment(user, factor, None, now));
 
         let level = if *confirmed_now {
@@ -314,7 +315,7 @@ impl VerificationContext for UserVerification<'_> {
         assurance::record_user_verification(user, *id, handle)?;
         user.save_token_state(*id);
 
-        effects.log(user, context, kind, event)?;
+        effects.log(user, context, &described, event)?;
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;

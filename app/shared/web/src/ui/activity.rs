@@ -51,7 +51,8 @@ pub fn describe_event(kind: EventKind, name: &str) -> String {
     match kind {
         EventKind::AccountMade => t!("activity-account-created"),
         EventKind::SignedIn if name.is_empty() => t!("activity-signed-in-email-only"),
-        EventKind::SignedIn | EventKind::RecoveryUsed => t!("activity-signed-in", name = name),
+        EventKind::SignedIn => t!("activity-signed-in", name = name),
+        EventKind::RecoveryUsed => t!("activity-recovery-code-used"),
         EventKind::SignedOut => t!("activity-signed-out"),
         EventKind::Passed => t!("activity-confirmed", name = name),
         EventKind::Enrolled => t!("activity-factor-added", name = name),

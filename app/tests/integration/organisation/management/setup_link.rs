@@ -289,6 +289,25 @@ async fn mistyped_address_gives_a_stranger_nothing_and_can_be_corrected() {
 }
 
 #[tokio::test]
+async fn first_administrator_is_not_told_that_somebody_else_changed_the_role() {
+    let app = TestApp::open().await;
+    first_administrator(&app, ADA).await;
+
+    let email = app.take_email().await;
+    let text = email.text.expose();
+    assert!(text.contains("set-up link") && !text.contains("help desk") && !text.contains("Contact"), "{text}");
+}
+
+#[tokio::test]
+async fn passkey_that_signed_the_first_administrator_in_counts_as_used() {
+    let app = TestApp::open().await;
+    first_administrator(&app, ADA).await;
+
+    let factors = app.portal.admin.inspection().account(&ADA).await.done().factors;
+    assert!(factors.last().expect("a passkey").last_used_at.is_some());
+}
+
+#[tokio::test]
 async fn audit_log_names_who_issued_the_link_and_who_used_it() {
     let app = TestApp::open().await;
     let ticket = app.issue_setup_link().await;

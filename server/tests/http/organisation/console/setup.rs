@@ -70,7 +70,7 @@ on_each_store! {
         assert_ne!(ada.session_id(), visitor_id);
         assert!(!ada.cookies.contains_key("postern-link"));
 
-        let overview = ada.open(&codes.attribute(".next-step a", "href").expect("a link")).await;
+        let overview = ada.submit(&codes, testkit::account::forms::KEEP_CODES, &[]).await;
         overview.page(200, "Overview");
         assert_eq!(overview.texts(".checklist").len(), 1);
         app.browser().open(&link).await.page(200, NEEDS_LINK);

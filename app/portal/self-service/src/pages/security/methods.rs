@@ -47,7 +47,7 @@ async fn keep_factor(factor: Text) -> UiResult {
     let accounts = KeepFactor::state();
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
     let name = accounts.keep_factor(&me.account, id).await?;
-    Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
+    Ok(AccountOutcome::FactorKept(name).redirect())
 }
 
 async fn summarize_keep_factor(me: SignedIn, form: KeepFactor) -> UiResult<ActionSummary> {

@@ -9,7 +9,7 @@ use postern_core::factor::{is_second_factor, passkey, recovery_codes};
 use postern_core::model::{AdminToken, FactorLevel};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_sign_in::factors::passkey::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes};
-use postern_sign_in::factors::recovery::activation_form;
+use postern_sign_in::factors::recovery::{activation_form, saved_form};
 use postern_web::ui::path::NEW_RECOVERY_CODES;
 use postern_web::ui::prelude::*;
 
@@ -53,6 +53,7 @@ pub struct CodesLeft {
     pub left: usize,
     pub total: usize,
     pub created_at: Timestamp,
+    pub is_unsaved: bool,
     pub inactive: Option<InactiveCodes>,
 }
 
@@ -74,6 +75,7 @@ impl CodesLeft {
             left: codes.remaining(),
             total: codes.entries.len(),
             created_at: record.confirmed_at.unwrap_or(record.added_at),
+            is_unsaved: codes.is_unsaved,
             inactive: codes.next.map(|next| InactiveCodes {
                 created_at: next.set.created_at,
                 set: next.can_be_activated(state.session.handle, state.now).then_some(next.id),
@@ -187,6 +189,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
     let has_method = !methods.is_empty();
     let offers_codes = flash.outcome() == Some(Outcome::AccountCreated) && has_method && codes.is_none();
     let has_approved_key = methods.iter().any(Method::is_approved_passkey);
+    let is_suspended = suspended.iter().any(|method| method.record.kind == recovery_codes::KIND);
     let is_strongest = security.level == FactorLevel::Passkey.number();
 
     view! {
@@ -203,7 +206,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
             {codes.and_then(|codes| activation_prompt(codes.inactive?, now))}
             {(!suspended.is_empty()).then(|| view! { <SuspendedMethods methods=suspended has_approved_key now /> })}
             <Methods methods tokens address support flash now />
-            <RecoveryCodes codes has_method />
+            <RecoveryCodes codes has_method is_suspended />
             <Devices access=security.access now />
             {(!admin_tokens.is_empty()).then(|| view! { <AdminTokens tokens=admin_tokens /> })}
             <Passkeys details=security.passkeys />
@@ -237,10 +240,20 @@ fn activation_prompt(InactiveCodes { created_at, set }: InactiveCodes, now: Time
 }
 
 #[component]
-fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
+fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool, is_suspended: bool) -> impl IntoView {
     let generate = |label| view! { <ButtonForm action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
 
-    let row = if let Some(CodesLeft { left, total, created_at, inactive }) = codes {
+    let row = if codes.is_some_and(|codes| codes.is_unsaved) {
+        let facts = vec![t!("suggest-codes", "unsaved").into_any()];
+        // While newer codes wait, the prompt at the top of the page has a button with the same label.
+        let saved =
+            codes.is_some_and(|codes| codes.inactive.is_none()).then(|| saved_form(PAGE.to_string(), Kind::Quiet));
+        view! {
+            <ItemLabel icon=IconName::FileText name=t!("account-no-codes", "unsaved") facts />
+            <div class="item-actions">{saved}{generate(t!("suggest-codes"))}</div>
+        }
+        .into_any()
+    } else if let Some(CodesLeft { left, total, created_at, inactive, .. }) = codes {
         let name = t!("account-codes-left", count = left, total = total);
         let created = embed_date(&t!("account-codes-created", time = SLOT), created_at);
         let advice = (left <= FEW_RECOVERY_CODES).then(|| view! { <span class="few">{t!("account-few-codes")}</span> });
@@ -260,10 +273,14 @@ fn RecoveryCodes(codes: Option<CodesLeft>, has_method: bool) -> impl IntoView {
         }
         .into_any()
     } else {
-        let advice = if has_method { t!("security-codes-needed") } else { t!("account-codes-later") };
+        let advice = match (is_suspended, has_method) {
+            (true, _) => t!("account-no-codes", "suspended"),
+            (false, true) => t!("security-codes-needed"),
+            (false, false) => t!("account-codes-later"),
+        };
         view! {
             <ItemLabel icon=IconName::FileText name=t!("account-no-codes") facts=vec![advice.into_any()] />
-            {has_method.then(|| view! { <div class="item-actions">{generate(t!("suggest-codes"))}</div> })}
+            {(has_method && !is_suspended).then(|| view! { <div class="item-actions">{generate(t!("suggest-codes"))}</div> })}
         }
         .into_any()
     };

@@ -14,7 +14,7 @@ pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Messa
     // This form's error messages mention only the code length, so the algorithm and period below are placeholders.
     let digits = request.choice.digits.unwrap_or(6);
     let format = CodeFormat { algorithm: Algorithm::default(), digits, period: None };
-    let kind = request.choice.kind.clone();
+    let kind = request.choice.described_kind();
     let answer = request.state(&CodeWording { kind, format, wrong });
 
     let hint = code_hint(&answer);

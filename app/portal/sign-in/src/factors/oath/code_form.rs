@@ -1,5 +1,6 @@
 //! The form that checks a TOTP or HOTP code outside a sign-in. The first correct code confirms an enrolment.
 
+use postern_core::engine::UseCaseError;
 use postern_core::factor::Submission;
 use postern_identity::Passed;
 use postern_web::ui::factor::AnswerState;
@@ -40,8 +41,15 @@ pub async fn check(
     let scope = Check::state();
 
     let code = answer.or(&code).code()?;
-    let passed =
-        scope.identity.verifier.verify((&visitor.context).into(), &scope.kind, &Submission::Code(&code)).await?;
+    let mut verified =
+        scope.identity.verifier.verify((&visitor.context).into(), &scope.kind, &Submission::Code(&code)).await;
+    // The simulated authenticator has no wrong clock or setting. Its code is outdated because the page is.
+    if let Err(UseCaseError::Refused(Refusal::Wrong { hint, .. })) = &mut verified
+        && answer.optional().is_some()
+    {
+        *hint = None;
+    }
+    let passed = verified?;
     if let Some(hooks) = hooks() {
         hooks.after_code(&visitor, &scope.kind, code.digits()).await;
     }

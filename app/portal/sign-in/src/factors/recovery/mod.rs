@@ -19,7 +19,7 @@ use super::code_hint::code_hint;
 
 #[cfg(debug_assertions)]
 pub(crate) use page::samples;
-pub use page::{RecoverySheet, SHEET_SCRIPTS, activation_form, after_setup};
+pub use page::{RecoverySheet, SHEET_SCRIPTS, activation_form, after_setup, saved_form};
 pub use service::{NewRecoveryCodes, RecoveryCodeService};
 
 /// The messages for rejected recovery codes.

@@ -2,7 +2,7 @@
 //! factor, and can replace them on the security page.
 
 use postern_core::{assurance, metrics};
-use postern_web::ui::path::console_passkey_url;
+use postern_web::ui::path::{console_passkey_url, is_local};
 use postern_web::ui::prelude::*;
 
 use super::service::{NewRecoveryCodes, RecoveryCodeService};
@@ -29,11 +29,18 @@ async fn generate_codes() -> UiResult {
     show_new_codes(&me, &service, None, Page::SECURITY.path()).await
 }
 
-/// Activates the new recovery codes once the user confirms having saved them.
+/// Handles "I've saved them". New codes replace the old ones, and are named by `set`. An account's first codes have no
+/// `set`, and lead on to the page `next`.
 #[server(prefix = "/forms", endpoint = "account/keep-codes", protocol = HtmlForm<RecoveryCodeService>)]
-async fn activate_codes(set: Text) -> UiResult {
+async fn activate_codes(set: Text, next: Text) -> UiResult {
     let me: SignedIn = extract().await?;
     let service = ActivateCodes::state();
+    if set.optional().is_none() {
+        service.mark_saved(&me.account).await?;
+        let next = next.optional().filter(|next| is_local(next)).unwrap_or(Page::SECURITY.path());
+        return Ok(Reply::redirect_to(&with_return_address(next)));
+    }
+
     service.activate(&me.account, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
     Ok(Reply::done(Outcome::CodesRenewed, Page::SECURITY))
 }
@@ -105,7 +112,7 @@ fn RecoveryCodesPage(
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
     let next = match pending_set {
         Some(set) => activation_form(set, Kind::default()),
-        None => view! { <p class="next-step"><ButtonLink label=t!("recovery-codes-saved") href /></p> }.into_any(),
+        None => saved_form(href, Kind::default()),
     };
 
     view! {
@@ -123,6 +130,12 @@ fn RecoveryCodesPage(
 /// replaces the old codes.
 pub fn activation_form(set: FactorId, kind: Kind) -> AnyView {
     let hidden = vec![(field!(ActivateCodes.set), set.to_string())];
+    view! { <ButtonForm action=ActivateCodes::PATH label=t!("recovery-codes-saved") kind hidden /> }.into_any()
+}
+
+/// Renders the button that the user presses after saving their first recovery codes. It leads to the path `next`.
+pub fn saved_form(next: String, kind: Kind) -> AnyView {
+    let hidden = vec![(field!(ActivateCodes.next), next)];
     view! { <ButtonForm action=ActivateCodes::PATH label=t!("recovery-codes-saved") kind hidden /> }.into_any()
 }
 

@@ -32,7 +32,7 @@ pub struct NewRecoveryCodes {
     /// The time of generation, which is printed on the sheet of codes.
     pub created_at: Timestamp,
     /// The ID to pass to [`RecoveryCodeService::activate`], which replaces the old codes with these. `None` if there
-    /// are no old codes: the new ones are then valid immediately.
+    /// are no old codes: the new ones are then valid immediately, and wait for [`RecoveryCodeService::mark_saved`].
     pub pending_set: Option<FactorId>,
 }
 
@@ -110,7 +110,8 @@ impl RecoveryCodeService {
             let is_notified = follows_enrolment && has_just_enrolled(user, context.session.handle, effects.now);
             assurance::add_factor(
                 user,
-                record(set_id, &state, effects.now).with_browser(&context.browser),
+                record(set_id, &State { is_unsaved: true, ..state.clone() }, effects.now)
+                    .with_browser(&context.browser),
                 level,
                 context.session.handle,
                 effects.now,
@@ -154,6 +155,21 @@ impl RecoveryCodeService {
 
         log(context, &KIND, AuthEvent::CodesRenewed);
         Ok(())
+    }
+
+    /// Notes that the owner has saved their first codes. This needs no step-up, because the codes work already.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NoSession`] if the session has ended.
+    pub async fn mark_saved(&self, context: &AccountContext) -> Result<()> {
+        let marked = self.identity.editor.update(context, |user, _| {
+            if let Some(record) = user.find_by_kind_mut(&KIND) {
+                record.state = State { is_unsaved: false, ..State::read(&record.state)? }.write();
+            }
+            Ok(())
+        });
+        marked.await
     }
 
     async fn check_regeneration_rate_limit(&self, context: &SessionContext, now: Timestamp) -> Result<()> {

@@ -53,6 +53,9 @@ impl FactorModule for TotpModule {
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        if request.choice.is_token {
+            return oath::challenge::challenge_form(request, t!("hotp-code"), message!("totp-wrong-token"));
+        }
         oath::challenge::challenge_form(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 

@@ -6,17 +6,16 @@ use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 
 use crate::steps::diagram::{Cell, Device, Diagram, Direction, Row, Transfer};
-use crate::values::monospace;
 
 /// Renders the diagram of how an email code works. `code` is the code that the visitor entered, or `None` if they
 /// verified the address through the API.
-pub fn diagram(address: &EmailAddress, code: Option<String>) -> AnyView {
+pub fn diagram(address: &EmailAddress, code: Option<&str>) -> AnyView {
     let validity = t!("diagram-hash", "text", lifetime = time::timeout(LIFETIME));
     let email = Row {
         device: Cell::Value {
             icon: IconName::Mail,
             name: t!("diagram-mailbox", "email"),
-            value: monospace(address.to_string()),
+            value: wrapping(&address.to_string()),
         },
         transfer: Some(Transfer {
             direction: Direction::ToDevice,
@@ -41,4 +40,10 @@ pub fn diagram(address: &EmailAddress, code: Option<String>) -> AnyView {
 
     let rows = vec![email, answer];
     view! { <Diagram device=Device::Mailbox heading=t!("diagram-mailbox") rows footer=None /> }.into_any()
+}
+
+/// Renders an address that can wrap after its punctuation. On a phone, the column is too narrow even for a short one.
+fn wrapping(address: &str) -> AnyView {
+    let pieces = address.split_inclusive(['@', '.', '-', '_', '+']).map(|piece| view! { {piece.to_owned()}<wbr /> });
+    view! { <code dir="ltr">{pieces.collect_view()}</code> }.into_any()
 }

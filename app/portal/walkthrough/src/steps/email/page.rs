@@ -120,11 +120,14 @@ pub fn EmailCodePage(
             }
             .into_any()
         }
-        // The address is already verified. If a submitted code has just failed with `NoPendingCode`, tell the user that
-        // it was already used, for example in another tab.
-        (None, Some(verified), refusal @ (None | Some(Refusal::NoPendingCode))) if !edits_address => {
-            let note = refusal.map(|_| NoteView::info(message!("email-code-already-used")));
-            verified_address(verified, note, next).into_any()
+        (_, Some(verified), refusal) => {
+            // No code is pending because it has confirmed the address already, for example in another tab.
+            let note = if refusal == Some(&Refusal::NoPendingCode) {
+                Some(NoteView::info(message!("email-code-already-used")))
+            } else {
+                flash.note(now, &AddressWording)
+            };
+            verified_address(verified, note, edits_address, next).into_any()
         }
         _ => {
             let lede = if demo_address.is_some() { t!("email-code-demo") } else { t!("email-code-ask-intro") };
@@ -141,19 +144,31 @@ pub fn EmailCodePage(
     }
 }
 
-fn verified_address(verified: Verified, note: Option<NoteView>, next: Option<NextStep>) -> impl IntoView {
+/// Renders the lesson. The form for another address opens above it, so that a visitor can change their mind and go on.
+fn verified_address(
+    verified: Verified,
+    note: Option<NoteView>,
+    edits_address: bool,
+    next: Option<NextStep>,
+) -> impl IntoView {
     let Verified { address, target } = verified;
-    let diagram = target.as_ref().map(|target| diagram(&address, target.used_answer.clone()));
-    let open = target.is_none();
+    let diagram = target.as_ref().map(|target| diagram(&address, target.used_answer()));
+    let open = target.is_none() || edits_address;
     let lede = if target.is_some() { t!("email-code-lesson") } else { address.to_string() };
+    let form = edits_address
+        .then(|| view! { <AddressCard send={action::<SendCode>(SCOPE)} hint=t!("email-code-address-hint") /> });
+    let another = (!edits_address).then(|| {
+        view! { <ButtonForm repeatable=true action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet /> }
+    });
 
     view! {
         <StepHeading title=t!("email-code-verified-heading") lede next />
         <Note note />
         <VerifiedStep diagram target findings=None summary=t!("email-code-manage") open>
+            {form}
             <div class="actions">
                 <ButtonForm action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
-                <ButtonForm repeatable=true action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
+                {another}
             </div>
         </VerifiedStep>
     }

@@ -54,7 +54,7 @@ async fn load_page(FactorOwner(visitor): FactorOwner, State(identity): State<Ide
         view! { <AccountKeysPage list note next origin overview /><Passkeys details /> }.into_any()
     } else {
         let target = Target::load(&attacks, &visitor, &state, &KIND).await?;
-        let answer = target.as_ref().and_then(|target| target.used_answer.as_deref());
+        let answer = target.as_ref().and_then(Target::used_answer);
         let explanation = list.last_used().and_then(|key| Explanation::new(answer?, key));
         let offers_demo_key = visitor.site.demo;
         let allows_webauthn = visitor.site.allows_webauthn();

@@ -41,6 +41,11 @@ pub trait Wording {
         message!("refusal-locked", contact = contact())
     }
 
+    /// Message for a suspended factor, or for a new one that would replace it.
+    fn suspended(&self) -> Message {
+        message!("recovery-suspended")
+    }
+
     /// Message for a removed factor or expired enrolment.
     fn gone(&self) -> Message {
         message!("account-factor-gone")
@@ -148,7 +153,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::SecondFactorNeeded => NoteView::refused(message!("account-second-factor-needed")),
         Refusal::ApprovedKeyNeeded => NoteView::refused(message!("recovery-approved-key-needed", contact = contact())),
         Refusal::LastUsableFactor => NoteView::refused(message!("recovery-last-usable-factor")),
-        Refusal::Suspended => NoteView::refused(message!("recovery-suspended")),
+        Refusal::Suspended => NoteView::refused(wording.suspended()),
         Refusal::AddressReserved => NoteView::refused(wording.address_reserved()),
         Refusal::AddressNotReserved => NoteView::refused(message!("recovery-address-not-reserved")),
         Refusal::AddressOfAccount => NoteView::refused(wording.address_of_account()),

@@ -13,8 +13,8 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use crate::session::{
-    LazySession, Lease, MAX_OUTCOME_BYTES, SessionControl, StartSession, Submission, SubmissionState, SubmissionToken,
-    Submissions, Submitter,
+    ActiveSession, LazySession, Lease, MAX_OUTCOME_BYTES, NoSession, SessionControl, StartSession, Submission,
+    SubmissionState, SubmissionToken, Submissions, Submitter,
 };
 use crate::ui::browser_nonce::NonceCookie;
 use crate::ui::errors::page::{ErrorPage, error_reply};
@@ -56,6 +56,10 @@ pub(in crate::ui) async fn submit_once(
         // Refuse an expired token, unless the form starts its own session. Such a form works however long its page has
         // been open.
         Some(token) if !starts_session && token.is_too_old(site.now()) => {
+            // Opening the page again does not help if the session has ended too. The form itself will say so.
+            if is_per_session && !has_live_session(request).await? {
+                return run.await;
+            }
             // Link back to the referring page if possible. The form's URL also redirects to that page, but loses its
             // query string.
             let page = referring_page(site, &request.headers).unwrap_or(target);
@@ -94,6 +98,13 @@ pub(in crate::ui) async fn submit_once(
         }
     }
     Err(InternalError::Contended.into())
+}
+
+async fn has_live_session(request: &Parts) -> Result<bool> {
+    match ActiveSession::extract(request, StartSession::Never).await {
+        Err(NoSession::Failed(error)) => Err(error),
+        session => Ok(session.is_ok()),
+    }
 }
 
 /// Returns the path and query of the `Referer`, if that is a page of this portal.

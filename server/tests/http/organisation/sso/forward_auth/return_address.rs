@@ -112,7 +112,7 @@ async fn both_answers_to_passkey_offer_lead_to_application() {
     let options = browser.api_post("/security-keys/registration", serde_json::json!({})).await.expect(200);
     let answer = Authenticator::new(1).create(&options, &browser.origin, |_| {}).to_string();
     let codes = browser.post(&offer, "/forms/account/passkey", &[("answer", &answer)]).await;
-    assert_returns_to(&click(&mut browser, &codes, ".next-step a").await, WIKI);
+    assert_returns_to(&browser.submit(&codes, forms::KEEP_CODES, &[]).await, WIKI);
 }
 
 #[tokio::test(flavor = "multi_thread")]
