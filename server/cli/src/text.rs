@@ -10,7 +10,7 @@ use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::factor::passkey;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{
-    ApiKey, BrowserName, DisplayAddress, EmailAddress, EventSource, GroupName, Role, Secret, UserName,
+    ApiKey, BrowserName, DisplayAddress, EmailAddress, EmailPermission, EventSource, GroupName, Role, Secret, UserName,
 };
 use postern_identity::DeviceView;
 use postern_identity::audit::Verification;
@@ -238,6 +238,17 @@ pub fn steps_after_rotation(can_send_email: bool) -> String {
         "Give the service the new key.\n{email_codes}\
          Back up now. Keep the old secret for as long as you keep older backups,\n\
          because their users cannot be read without it.\n"
+    )
+}
+
+pub fn email_permission(permission: Option<&EmailPermission>) -> String {
+    let Some(EmailPermission { service, per_day, returns_codes }) = permission else {
+        return "The service may not send email codes.\n".to_owned();
+    };
+    let may = if *returns_codes { "may also" } else { "may not" };
+    format!(
+        "The service may send up to {per_day} email codes a day as {}.\nIt {may} fetch the codes to email them itself.\n",
+        sanitize(service)
     )
 }
 

@@ -52,6 +52,17 @@ async fn send_test(console: &Console, admin: &Management, to: &EmailAddress, pag
     Ok(done(page, text))
 }
 
+/// Says what has become of the invitation that was just made for `address`.
+pub fn invitation_result(address: &str) -> String {
+    if holds_emails() {
+        t!("admin-invited", "held", address = address)
+    } else if site().demo {
+        t!("admin-invited", "demo", address = address)
+    } else {
+        t!("admin-invited", address = address)
+    }
+}
+
 /// Returns whether to offer a test email. The admin needs the permission `SupportAccounts`, and the portal must really
 /// send its emails instead of holding them (`mail.hold`).
 pub fn can_send_test(frame: &Frame) -> bool {

@@ -30,6 +30,7 @@ mod groups;
 mod guides;
 mod hardware_tokens;
 mod health;
+mod interruption;
 mod no_access;
 mod overview;
 pub mod paths;

@@ -37,6 +37,10 @@ pub enum Skip {
     /// The account has a role, and the admin may not manage roles.
     HasRole,
     Refused(AdminRefusal),
+    /// The store failed during this person's change, which may or may not have been saved.
+    Interrupted,
+    /// The action was interrupted before it was this person's turn.
+    NotReached,
 }
 
 impl Management {

@@ -5,15 +5,18 @@ use std::str::FromStr;
 use postern_applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
 use postern_core::engine::{ProductRefusal, UseCaseError};
 use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
+use postern_core::rules::limits::MAX_APPS;
 use postern_identity::i18n::time::day_and_time;
 use postern_identity::import::{FileProblem, invalid, non_blank};
-use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING, Kind, SECOND_FACTOR_NEEDED, TOO_MANY_REFUSALS};
-use postern_web::api::{Problem, ToProblem};
+use postern_web::api::problem_kind::{
+    ADDRESS_TAKEN, BAD_SETTING, Kind, SECOND_FACTOR_NEEDED, STORE_UNAVAILABLE, TOO_MANY_REFUSALS,
+};
+use postern_web::api::{InternalErrorKind, Problem, ToProblem};
 use postern_web::ui::FlashRefusal;
 use serde::{Deserialize, Serialize};
 
 use crate::field::Field;
-use crate::import_report::FileProblems;
+use crate::import_report::{FileProblems, Interruption};
 use crate::limits::{MAX_APPLICATIONS, MAX_GROUPS};
 use crate::problems;
 
@@ -56,6 +59,8 @@ pub enum AdminRefusal {
     },
     /// An imported file has these problems, so nothing was imported.
     InvalidFile(FileProblems),
+    /// Only a part of a list was stored.
+    Interrupted(Box<Interruption>),
     /// The data has changed since the admin saw the preview (or the plan of a directory run), so confirming would now
     /// have a different result.
     ChangedSincePreview,
@@ -171,6 +176,8 @@ pub enum AdminRefusal {
     NeverSignedIn,
     /// There is no need for a reminder, because the person already has the factor that it would ask for.
     NoReminderNeeded,
+    /// The portal holds its emails, so a reminder would reach nobody.
+    EmailsHeld,
     /// The person has not added a required second factor in time, and cannot sign in to add one.
     EnrolmentMissed,
 
@@ -201,6 +208,8 @@ pub enum AdminRefusal {
     NobodyChosen,
     /// The account has the maximum number of hardware tokens.
     TooManyHardwareTokens,
+    /// The account has as many factors of the token's kind as it can use, so its owner could not confirm the token.
+    NoRoomForToken,
 
     // Invitations
     NoInvitation,
@@ -209,6 +218,8 @@ pub enum AdminRefusal {
     AdministratorsInvitation,
     /// The address is outside the organisation's domains, and this admin may invite only people within them.
     OutsideAddress,
+    /// A file gives people groups or user names, and this admin may give neither.
+    ForbiddenColumns,
     /// Another account has or had the user name.
     UserNameTaken,
     /// An invitation cannot set the end date of an account with a role, because that change needs additional checks.
@@ -235,11 +246,12 @@ impl AdminRefusal {
         }
     }
 
-    /// Returns the individual problems behind an `InvalidFile` or `AuditLogModified` refusal, one per line. Other
-    /// refusals have no details.
+    /// Returns the details of an `InvalidFile`, `Interrupted` or `AuditLogModified` refusal, one per line. Other
+    /// refusals have none.
     pub fn details(&self) -> Vec<String> {
         match self {
             Self::InvalidFile(problems) => problems.lines(),
+            Self::Interrupted(interruption) => interruption.lines(),
             Self::AuditLogModified(problems) => problems.clone(),
             _ => Vec::new(),
         }
@@ -267,6 +279,11 @@ impl AdminRefusal {
                 (BAD_SETTING, invalid_because(field.name(), &t!("admin-refusal-no-group", name = name.as_str())))
             }
             Self::InvalidFile(_) => (BAD_SETTING, t!("admin-refusal-invalid-file")),
+            Self::Interrupted(interruption) => {
+                let cause = interruption.refusal.as_ref().and_then(|refusal| refusal.describe().ok());
+                let message = t!("admin-refusal-interrupted", entry = interruption.stopped_at.as_str());
+                (cause.map_or(STORE_UNAVAILABLE, |(kind, _)| kind), message)
+            }
             Self::ChangedSincePreview => (problems::CHANGED_SINCE_PREVIEW, t!("admin-refusal-changed-since-preview")),
 
             Self::Shared(Refusal::BadSetting(field)) => (BAD_SETTING, invalid(field.name())),
@@ -359,6 +376,7 @@ impl AdminRefusal {
             }
             Self::NeverSignedIn => (problems::NEVER_SIGNED_IN, t!("admin-refusal-never-signed-in")),
             Self::NoReminderNeeded => (problems::NO_REMINDER_NEEDED, t!("admin-refusal-no-reminder-needed")),
+            Self::EmailsHeld => (BAD_SETTING, t!("admin-refusal-emails-held")),
             Self::EnrolmentMissed => (SECOND_FACTOR_NEEDED, t!("admin-refusal-enrolment-missed")),
 
             Self::NoGroup(name) => (problems::NO_GROUP, t!("admin-refusal-no-group", name = name.as_str())),
@@ -384,12 +402,16 @@ impl AdminRefusal {
             Self::NotAssignee => (problems::NOT_THE_ASSIGNEE, t!("admin-refusal-not-token-assignee")),
             Self::NobodyChosen => (BAD_SETTING, t!("admin-refusal-choose-person")),
             Self::TooManyHardwareTokens => (problems::TOO_MANY_HARDWARE_TOKENS, t!("admin-refusal-too-many")),
+            Self::NoRoomForToken => {
+                (problems::TOO_MANY_HARDWARE_TOKENS, t!("admin-refusal-no-room-for-token", count = MAX_APPS))
+            }
 
             Self::NoInvitation => (problems::NO_INVITATION, t!("admin-refusal-no-invitation")),
             Self::AdministratorsInvitation => {
                 (problems::ADMINISTRATORS_INVITATION, t!("admin-refusal-administrators-invitation"))
             }
             Self::OutsideAddress => (problems::OUTSIDE_ADDRESS, t!("admin-refusal-outside-address")),
+            Self::ForbiddenColumns => (problems::FORBIDDEN, t!("admin-refusal-forbidden-columns")),
             Self::UserNameTaken => (problems::USER_NAME_TAKEN, t!("import-name-taken")),
             Self::EndDateWithRole => (BAD_SETTING, t!("admin-refusal-end-date", "role")),
         })
@@ -408,6 +430,7 @@ impl ToProblem for AdminRefusal {
             | Self::TooManyUnlocks { until }
             | Self::TooManyEmails { until }
             | Self::TooManyTestEmails { until } => problem.retry_at(*until),
+            Self::Interrupted(it) if it.refusal.is_none() => problem.retry_after(InternalErrorKind::RETRY_AFTER),
             _ => problem,
         }
     }

@@ -129,7 +129,7 @@ problem_kinds! {
     NOT_THE_ASSIGNEE: CONFLICT "not-the-assignee" "Not the assignee"
         "The hardware token is not assigned to this account.";
     TOO_MANY_HARDWARE_TOKENS: CONFLICT "too-many-hardware-tokens" "Too many hardware tokens"
-        "The account already has 5 hardware tokens.";
+        "The account already has 5 hardware tokens, or as many factors of this token's kind as it can use.";
 
     // Invitations
     NO_INVITATION: NOT_FOUND "no-invitation" "Invitation not found"

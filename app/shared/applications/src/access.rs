@@ -91,7 +91,7 @@ impl Principal {
             mailbox_verified_at: Some(now),
             has_second_factor,
             has_waiting_passkey: row.has_waiting_passkey,
-            has_authenticator: has_second_factor,
+            has_authenticator: row.has_authenticator,
             locked_applications: Vec::new(),
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: strongest.number(),
@@ -111,6 +111,15 @@ impl Principal {
     #[must_use]
     pub fn with_old_email_code(&self) -> Self {
         Self { mailbox_verified_at: Some(Timestamp::from_secs(0)), ..self.clone() }
+    }
+
+    /// Returns a copy of the principal that has only the factors which `application` can verify. RADIUS carries only
+    /// codes, so a passkey counts for nothing there.
+    #[must_use]
+    pub fn as_seen_by(&self, application: &Application) -> Self {
+        let has_nothing_to_offer = application.radius().is_some() && !self.has_authenticator;
+        let reachable_level = if has_nothing_to_offer { FactorLevel::Mail.number() } else { self.reachable_level };
+        Self { reachable_level, ..self.clone() }
     }
 
     /// Checks whether the account meets a requirement. `level` is the level at which the account has signed in.

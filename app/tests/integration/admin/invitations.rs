@@ -7,6 +7,7 @@ use postern_core::model::{Language, Refusal, TimeZone};
 use postern_core::rules::{AllowListEntry, SignUp};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
+use postern_web::api::ToProblem as _;
 use postern_web::ui::decode_text;
 use serde_json::{Value, json};
 
@@ -84,9 +85,84 @@ async fn file_with_bad_rows_names_them_and_invites_nobody() {
 async fn repeated_address_or_user_name_is_quoted_with_its_first_line() {
     let app = closed_portal().await;
     let file = "email,username\nada@example.org,countess\nAda@example.org,\nbob@example.org,countess";
-    let expected =
-        ["Line 3: “ada@example.org” is already listed (Line 2).", "Line 4: “countess” is already listed (Line 2)."];
+    let expected = [
+        "Line 3: “ada@example.org” is already listed (Line 2).",
+        "Line 4: Somebody else in the list gets the user name “countess” (Line 2). Choose another user name.",
+    ];
     assert_eq!(import(&app, file).await.refusal().details(), expected);
+}
+
+#[tokio::test]
+async fn user_name_that_an_earlier_row_gets_from_its_address_invites_nobody() {
+    let app = closed_portal().await;
+    let file = "email,username\nfirst@example.org,\ntom@example.org,\ntom.jones@example.org,tom\nlast@example.org,";
+
+    let details = import(&app, file).await.refusal().details();
+
+    assert!(invited(&app).await.is_empty());
+    assert!(details.len() == 1 && details[0].starts_with("Line 4") && details[0].contains("(Line 3)"), "{details:?}");
+}
+
+#[tokio::test]
+async fn preview_has_the_user_names_that_the_import_gives() {
+    let app = portal_with_domains(&["example.org", "example.net"]).await;
+    let invitations = app.portal.admin.invitations();
+    let file = "email,username\na@example.org,tom\ntom@example.net,\ntom@example.org,";
+
+    let preview = invitations.preview_import(file, &[], Language::English).await.done();
+    invitations.import_as_previewed(file, &[], Language::English, &preview.digest).await.done();
+
+    let previewed: Vec<_> = preview.people.into_iter().map(|it| it.invitation.user_name).collect();
+    let given: Vec<_> = invitations.list(None).await.done().items.into_iter().map(|it| it.user_name).collect();
+    assert_eq!(previewed, ["tom", "tom2", "tom3"]);
+    assert_eq!(given, previewed);
+}
+
+#[tokio::test]
+async fn import_is_previewed_again_if_somebody_would_get_another_user_name() {
+    let app = portal_with_domains(&["example.org", "example.net"]).await;
+    let invitations = app.portal.admin.invitations();
+    let preview = invitations.preview_import("tom@example.org", &[], Language::English).await.done();
+    import(&app, "tom@example.net").await.done();
+
+    let result = invitations.import_as_previewed("tom@example.org", &[], Language::English, &preview.digest).await;
+
+    assert_eq!(result.refusal(), AdminRefusal::ChangedSincePreview);
+}
+
+#[tokio::test]
+async fn proposal_is_not_a_user_name_that_somebody_else_in_the_list_gets() {
+    let app = closed_portal().await;
+    for list in ["sam@example.org, sam@partner.example", "sam@partner.example, sam@example.org"] {
+        let invitees = parse_list(json!({ "address": list })).done();
+
+        let proposals = app.portal.admin.invitations().propose_user_names(&invitees).await.done();
+
+        assert_eq!(proposals.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>(), ["sam2"], "{list}");
+    }
+}
+
+#[tokio::test]
+async fn interrupted_import_says_who_was_invited_and_who_was_not() {
+    let mut interruptions = 0;
+    for calls in 0.. {
+        let app = closed_portal().await;
+        app.store.fail_after(calls);
+        let result = import(&app, &staff(3)).await;
+        app.store.set_down(false);
+        if result.is_ok() {
+            break;
+        }
+
+        if invited(&app).await.len() == 1 {
+            interruptions += 1;
+            let refusal = result.refusal();
+            assert!(refusal.message().contains("stopped at person1@example.org"), "{}", refusal.message());
+            assert_eq!(refusal.details()[1..], ["Done: person0@example.org", "Not done: person2@example.org"]);
+            assert_eq!(refusal.to_problem().status(), 503, "a program must know that it can try again");
+        }
+    }
+    assert!(interruptions > 0);
 }
 
 #[tokio::test]

@@ -159,6 +159,54 @@ async fn import_with_other_settings_corrects_an_unused_token_and_is_refused_for_
     assert!(details[0].contains("a different type"), "{details:?}");
 }
 
+/// Returns a file with counter-based tokens that have these serial numbers, each of two hexadecimal digits.
+fn hotp_file(serials: &[&str]) -> String {
+    serials
+        .iter()
+        .fold("serial,seed,type\n".to_owned(), |file, serial| file + &format!("{serial},{SEED}{serial},hotp\n"))
+}
+
+#[tokio::test]
+async fn token_that_its_owner_could_not_confirm_is_not_assigned() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.organisation.management;
+    let tokens = admin.hardware_tokens();
+    email_account(&app).await;
+    app.visitor().await.sign_in(BOB).await.enrol_hotp().await;
+    import(&app, &hotp_file(&["A1", "A2"]), "").await.done();
+
+    tokens.assign("A1", Some(&ADA)).await.done();
+    tokens.assign("A1", Some(&ADA)).await.done();
+    for account in [ADA, BOB] {
+        let message = tokens.assign("A2", Some(&account)).await.refusal().message();
+        assert!(message.contains("only one HOTP token"), "{account}: {message}");
+    }
+
+    tokens.assign("A1", None).await.done();
+    admin.accounts().disable(&ADA).await.done();
+    assert_eq!(tokens.assign("A2", Some(&ADA)).await.refusal(), Refusal::AccountDisabled.into());
+}
+
+#[tokio::test]
+async fn interrupted_import_says_which_tokens_were_stored() {
+    let mut interruptions = 0;
+    for calls in 0.. {
+        let app = TestApp::open().await;
+        app.store.fail_after(calls);
+        let result = import(&app, &hotp_file(&["A1", "A2", "A3"]), "").await;
+        app.store.set_down(false);
+        if result.is_ok() {
+            break;
+        }
+
+        if app.portal.organisation.management.hardware_tokens().list(None).await.done().items.len() == 1 {
+            interruptions += 1;
+            assert_eq!(result.refusal().details()[1..], ["Done: A1", "Not done: A3"]);
+        }
+    }
+    assert!(interruptions > 0);
+}
+
 #[tokio::test]
 async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
     let app = TestApp::open().await;

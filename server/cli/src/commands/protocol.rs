@@ -265,6 +265,10 @@ pub enum ApiKeysCommand {
         #[arg(long)]
         #[serde(default)]
         return_codes: bool,
+        /// Withdraws --return-codes. Without either option, that permission stays as it is
+        #[arg(long, conflicts_with = "return_codes")]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        no_return_codes: bool,
     },
     /// Blocks an API key until you resume or rotate it. Its users are kept
     #[command(alias = "disable", after_help = examples(&["api-keys suspend $KEY"]))]

@@ -31,6 +31,8 @@ pub(super) struct Report {
     warnings: Vec<String>,
     /// The two commands to run next. The first starts Postern, and the second creates the first account.
     next_commands: [String; 2],
+    /// The command that restores a backup. Only somebody who already had a master key can have one.
+    restore_command: Option<String>,
 }
 
 impl Report {
@@ -45,6 +47,7 @@ impl Report {
         if target.ip().is_unspecified() {
             target.set_ip(Ipv4Addr::LOCALHOST.into());
         }
+        let [restore, start, first_account] = commands(layout);
         Self {
             config_file: layout.config_path(),
             master_key_file: layout.master_key_path(),
@@ -56,7 +59,8 @@ impl Report {
             is_walkthrough_off: config.settings.features.walkthrough == Availability::Off,
             holds_emails: matches!(config.mail, Mail::Held),
             warnings,
-            next_commands: next_commands(layout),
+            next_commands: [start, first_account],
+            restore_command: (!is_master_key_new).then_some(restore),
         }
     }
 
@@ -86,7 +90,13 @@ impl Report {
         let [start, first_account] = &self.next_commands;
         let purpose =
             if HAS_ORGANISATION { "get the link that creates the first administrator" } else { "invite yourself" };
-        outln!("Next, start Postern. While it runs, {purpose}:\n");
+        if let Some(restore) = &self.restore_command {
+            outln!("If you have a backup, restore it before you start Postern. Your accounts come back with it:\n");
+            outln!("  {restore}\n  {start}\n");
+            outln!("Otherwise, start Postern. If it has no accounts yet, {purpose}:\n");
+        } else {
+            outln!("Next, start Postern. While it runs, {purpose}:\n");
+        }
         outln!("  {start}\n  {first_account}");
     }
 }
@@ -95,16 +105,26 @@ fn needs_proxy(config: &Config) -> bool {
     config.public_origin.is_https() && config.tls.is_none()
 }
 
-fn next_commands(layout: &Layout) -> [String; 2] {
+/// Returns the commands that restore a backup, start Postern and create the first account.
+fn commands(layout: &Layout) -> [String; 3] {
+    let restore = "restore BACKUP";
     let first_account = if HAS_ORGANISATION { "setup-link" } else { "accounts invite ADDRESS" };
 
     if layout.service_user.is_some() {
-        ["sudo systemctl start postern".to_owned(), format!("sudo postern-admin {first_account}")]
+        [
+            format!("sudo postern-admin {restore}"),
+            "sudo systemctl start postern".to_owned(),
+            format!("sudo postern-admin {first_account}"),
+        ]
     } else if service::is_container() {
-        ["docker compose up --detach --wait".to_owned(), format!("docker compose exec postern postern {first_account}")]
+        [
+            format!("docker compose run --rm postern {restore}"),
+            "docker compose up --detach --wait".to_owned(),
+            format!("docker compose exec postern postern {first_account}"),
+        ]
     } else {
         let file = shell::quote(&layout.config_path().display().to_string());
-        ["serve", first_account].map(|command| format!("{} --config {file} {command}", launch::program()))
+        [restore, "serve", first_account].map(|command| format!("{} --config {file} {command}", launch::program()))
     }
 }
 

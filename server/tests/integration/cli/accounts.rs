@@ -361,6 +361,21 @@ async fn why_reports_a_mail_server_that_the_running_portal_cannot_reach() {
 }
 
 #[tokio::test]
+async fn one_address_and_several_keep_earlier_groups_and_get_the_same_warning() {
+    const GUEST: &str = "guest@exmaple.org";
+    let mut postern = Postern::embedded().await;
+    postern.process.set("POSTERN_ACCOUNTS_DOMAINS", "example.org");
+
+    let alone = postern.accounts(&["invite", GUEST, "--group", "staff"]).expect("an invitation");
+    let together = postern.accounts(&["invite", GUEST, ADA, "--language", "de"]).expect("invitations");
+
+    assert_eq!(postern.json(&["show", GUEST])["groups"], json!(["staff"]));
+    for output in [alone, together] {
+        assert!(output.contains(&format!("check their spelling: {GUEST}")), "{output}");
+    }
+}
+
+#[tokio::test]
 async fn end_date_comes_with_invitations_and_can_be_removed() {
     let postern = Postern::embedded().await;
 

@@ -43,6 +43,22 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
 }
 
 #[tokio::test]
+async fn raising_the_limit_of_email_codes_withdraws_nothing_and_prints_the_permission() {
+    let (postern, key, _) = Postern::embedded().await.with_api_key().await;
+    let allow =
+        |more: &[&str]| postern.api_keys(&[&["allow-email", &key, "--name", "Shop"], more].concat()).expect("done");
+    let returns_codes = || postern.api_keys_json(&["list"])[0]["email_permission"]["returns_codes"] == true;
+    allow(&["--per-day", "500", "--return-codes"]);
+
+    let printed = allow(&["--per-day", "1000"]);
+    assert!(returns_codes());
+    assert!(printed.contains("1000 email codes a day as Shop") && printed.contains("may also fetch"), "{printed}");
+
+    let printed = allow(&["--per-day", "1000", "--no-return-codes"]);
+    assert!(!returns_codes() && printed.contains("may not fetch"), "{printed}");
+}
+
+#[tokio::test]
 async fn api_key_commands_work_with_a_running_portal_on_the_embedded_store() {
     let (postern, key, secret) = Postern::embedded().await.with_api_key().await;
     exercise_commands(&postern.running(), &key, &secret);

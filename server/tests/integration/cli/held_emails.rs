@@ -1,5 +1,7 @@
 //! A portal without a mail server, whose emails only `postern mail show` can read.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 use testkit::browser::Browser;
 use testkit::commands::{ADA, Postern};
@@ -57,10 +59,30 @@ async fn operator_is_told_where_the_links_of_several_invitations_are_and_which_o
     let postern = holding(Postern::without_store()).running();
     let invited = succeed(&postern, &["accounts", "invite", ADA, "ben@example.org"]);
     assert!(invited.contains("mail show"), "{invited}");
-    assert!(!succeed(&postern, &["mail", "show", ADA]).contains("several invitations"));
+    assert!(!succeed(&postern, &["mail", "show", ADA]).contains("no longer works"));
 
-    succeed(&postern, &["invitations", "resend", ADA]);
-    assert!(succeed(&postern, &["mail", "show", ADA]).contains("several invitations"));
+    let link = printed_link(&postern, &["invitations", "resend", ADA]);
+    let shown = succeed(&postern, &["mail", "show", ADA]);
+    assert!(shown.contains(&link) && shown.contains("no longer works"), "{shown}");
+    assert_eq!(shown.matches("#ticket=").count(), 1, "{shown}");
+
+    succeed(&postern, &["invitations", "revoke", ADA]);
+    assert!(!succeed(&postern, &["mail", "show", ADA]).contains("#ticket="));
+}
+
+fn printed_link(postern: &Postern, args: &[&str]) -> String {
+    let output: Value = serde_json::from_str(&succeed(postern, &[args, &["--json"]].concat())).expect("JSON");
+    output["link"].as_str().expect("a link").to_owned()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn invitation_of_the_same_moment_as_another_prints_its_own_link() {
+    let postern = holding(Postern::embedded().await.with_frozen_clock());
+
+    // Each invitation cancels the links before it, so a link that is printed twice does not work.
+    let links: BTreeSet<_> = (0..8).map(|_| printed_link(&postern, &["accounts", "invite", ADA])).collect();
+
+    assert_eq!(links.len(), 8);
 }
 
 #[tokio::test(flavor = "multi_thread")]

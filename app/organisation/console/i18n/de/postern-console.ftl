@@ -16,8 +16,6 @@ console-reset-sample-company = Beispielfirma zurücksetzen
 
 ## Step-up
 
-step-up-factor = Methode
-step-up-device = Gerät
 step-up-confirmed = Identität bestätigt.
     .text = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
 
@@ -64,16 +62,16 @@ admin-demo = Verwaltungskonsole ausprobieren
 admin-done = Erledigt
 admin-refused = Das hat nicht funktioniert
 admin-approval-code = Freigabecode
-admin-invited = Eine Einladung wurde an { $address } gesendet.
+admin-invited = Eine Einladung an { $address } ist unterwegs.
     .demo = Die Einladung an { $address } liegt im Postausgang der Demo. Sie können sie dort annehmen.
     .held = Dieses Portal sendet keine E-Mails, daher wird die Einladung an { $address } auf dem Server zurückgehalten. Um den Einladungslink zu erhalten, führen Sie auf dem Server „postern mail show { $address }“ aus.
+console-invitations-held = Dieses Portal sendet keine E-Mails, daher werden die Einladungen auf dem Server zurückgehalten. Um den Einladungslink einer Person zu erhalten, führen Sie auf dem Server „postern mail show“ mit ihrer E-Mail-Adresse aus.
 admin-refusal-no-account = Dieses Konto gibt es nicht.
 
 ## OpenID Connect: what admins see
 
 application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
 admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
-admin-group-created = Die Gruppe { $name } gab es noch nicht, deshalb wurde sie erstellt.
 admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder erstellen Sie zuerst die Gruppe.
 
 ## Console: frame and components
@@ -377,6 +375,7 @@ console-bulk-resend =
            *[other] Eine Einladung an { $count } Personen ist unterwegs.
         }
     .result = Einladung unterwegs
+    .held = Einladung zurückgehalten
 console-bulk-send =
     .question =
         { $count ->
@@ -457,6 +456,9 @@ console-bulk-skipped =
     .not-sent = Wurde noch nicht eingeladen.
     .not-accepted = Hat die Einladung noch nicht angenommen.
     .has-had-key = Hatte schon einmal einen Passkey. Eine Einrichtungsfrist hilft nur beim ersten Passkey.
+    .interrupted = Möglicherweise geändert. An dieser Stelle ist der Speicher ausgefallen. Prüfen Sie diese Person.
+    .not-reached = Nicht geändert, weil Postern abbrechen musste.
+console-bulk-interrupted = Postern musste vorzeitig abbrechen
 console-bulk-remaining = Sie haben mehr Personen ausgewählt, als sich auf einmal ändern lassen. Nach diesem Schritt können Sie mit den übrigen ({ $count }) fortfahren.
 console-bulk-nothing-to-do = Für diese Personen würde sich nichts ändern.
 console-bulk-nothing-changed = Es wurde nichts geändert.
@@ -654,9 +656,8 @@ console-person-unlock = Entsperren
 console-person-remind = Erinnerung senden
     .done = Eine Erinnerung an { $address } ist unterwegs.
 console-person-resend = Einladung erneut senden
-    .done = Eine neue Einladung an { $address } ist unterwegs.
+    .done = Frühere Einladungslinks funktionieren nicht mehr.
 console-person-send = Einladung senden
-    .done = Eine Einladung an { $address } ist unterwegs.
 console-person-invite-again = Erneut einladen
 console-person-revoke-invitation = Einladung widerrufen
     .question = Einladung von { $name } widerrufen?
@@ -686,7 +687,6 @@ console-person-sign-out = Abmelden
 console-person-end-sessions = Überall abmelden
     .question = { $name } überall abmelden?
     .text = Alle Sitzungen enden, und keinem Browser wird mehr vertraut. Anmeldemethoden und App-Passwörter funktionieren weiter.
-    .tokens = Admin-Tokens, die widerrufen werden
     .done = { $name } wurde überall abgemeldet.
 console-person-disable = Deaktivieren
     .question = { $name } deaktivieren?
@@ -732,9 +732,18 @@ console-person-unlink = Verknüpfung aufheben
     .disabled = Es bleibt deaktiviert, bis Sie es aktivieren.
     .done = Die Verknüpfung von { $name } mit dem Verzeichnis wurde aufgehoben.
 console-person-own-account = Dies ist Ihr eigenes Konto.
-console-person-stays-signed-in = Die Person bleibt möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
-console-person-loses-applications = Die Person verliert den Zugang zu { $names }.
-console-person-loses-groups = Die Person wird aus { $names } entfernt.
+console-person-stays-signed-in = { $people ->
+            [one] Die Person bleibt möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
+           *[other] Die Personen bleiben möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
+        }
+console-person-loses-applications = { $people ->
+            [one] Die Person verliert den Zugang zu { $names }.
+           *[other] Zusammengenommen verlieren die Personen den Zugang zu { $names }.
+        }
+console-person-loses-groups = { $people ->
+            [one] Die Person wird aus { $names } entfernt.
+           *[other] Zusammengenommen werden die Personen aus { $names } entfernt.
+        }
 console-person-loses-admin-tokens = { $count ->
             [one] Das Admin-Token der Person wird widerrufen.
            *[other] Die { $count } Admin-Tokens der Person werden widerrufen.
@@ -766,14 +775,12 @@ console-person-set-name = Namen ändern
     .done = Der Name lautet jetzt { $name }.
     .removed = Der Name wurde entfernt.
 console-person-set-address = E-Mail-Adresse ändern
-    .label = Neue E-Mail-Adresse
     .optional = Neue E-Mail-Adresse (optional)
     .hint = Wenn Sie die Adresse ändern, wird { $name } überall abgemeldet, und die App-Passwörter werden ungültig. Die Person kann Anwendungen erst wieder öffnen, wenn sie einen Code eingibt, der an die neue Adresse geht. Auch die Links „Das war ich nicht“ in früheren E-Mails werden ungültig. Hat ein Angreifer das Konto übernommen, entfernen Sie seine Anmeldemethoden deshalb selbst.
     .invited = Ist die Einladung noch gültig, wird sie erneut an die neue Adresse gesendet, und der Link in der früheren Einladung funktioniert nicht mehr.
     .done = Die Adresse von { $name } lautet jetzt { $address }.
+    .own = Ihre eigene E-Mail-Adresse können Sie hier nicht ändern. Bitten Sie einen anderen Administrator darum oder führen Sie auf dem Server „postern accounts set-address { $address } NEUE-ADRESSE“ aus.
 console-person-set-groups = Gruppen ändern
-    .join = Hinzufügen zu
-    .leave = Entfernen aus
     .link = Ändern
     .hint = Gruppen bestimmen, welche Anwendungen die Person öffnen kann.
     .unchanged = Die Gruppen von { $name } sind unverändert.
@@ -1284,7 +1291,6 @@ console-sent-groups = Übermittelte Gruppen
     .choose = Gruppe wählen
     .everyone = Alle Personen
     .send-all = Liste entfernen und alle Gruppen übermitteln
-    .all = Alle Gruppen
     .administrators = Personen in { $groups } verwalten { $name }.
     .no-administrators = Damit die Mitglieder einer Gruppe diese Anwendung verwalten, übermitteln Sie die Gruppe unter dem Namen { $role }.
     .placeholder = Gehört eine Person zu keiner der aufgeführten Gruppen, erhält die Anwendung für sie den Gruppennamen „{ $name }“.
@@ -1515,6 +1521,7 @@ console-access-would-be-asked = { $level ->
     [3] Personen, die einen Passkey hinzufügen müssten: { $count }.
    *[other] Personen, die einen zweiten Faktor hinzufügen müssten: { $count }.
     }
+    .radius = Personen, die eine Authenticator-App oder ein Hardware-Token hinzufügen müssten, weil RADIUS keine Passkeys verwenden kann: { $count }.
 console-access-ready = Bereit
 console-access-not-ready = Nicht bereit
 console-access-lose = Personen, die den Zugang verlieren
@@ -1523,6 +1530,7 @@ console-access-lacking = { $level ->
     [3] Personen ohne Passkey
    *[other] Personen ohne zweiten Faktor
     }
+    .radius = Personen ohne Authenticator-App oder Hardware-Token
 console-access-email-code = Personen, die eventuell einen E-Mail-Code eingeben müssen
 console-access-nobody-affected = Niemand erhält oder verliert den Zugang
 console-access-last-active = Zuletzt aktiv
@@ -1547,7 +1555,6 @@ console-access-remind = { $count ->
    *[other] E-Mail an die { $number } Personen senden, die nicht bereit sind
     }
 console-access-remind-first = E-Mail an die ersten { $count } Personen senden, die nicht bereit sind
-console-access-reminders = E-Mail an die Personen senden, die nicht bereit sind
 console-access-enrol = Diese Personen dürfen in den nächsten { $days } Tagen ihren ersten Passkey ohne Freigabe hinzufügen
     .hint = In dieser Zeit könnte auch ein Angreifer einen Passkey hinzufügen, wenn er die Anmeldecodes einer Person per Phishing erbeutet. Ohne diese Option müssen Sie den ersten Passkey jeder Person freigeben, sobald die Anwendung einen verlangt.
 console-access-announced = { $level ->
@@ -1762,6 +1769,7 @@ console-event-with-recovery-code = einem Wiederherstellungscode
 console-event-with-access-code = einem befristeten Zugangscode
 console-event-with-other = einer anderen Methode
 console-event-test-email-sent = { $actor } hat eine Test-E-Mail an { $address } gesendet.
+console-event-test-email-failed = { $actor } konnte keine Test-E-Mail an { $address } senden.
 
 ## Console: hardware tokens and API tokens
 
@@ -1887,8 +1895,6 @@ console-key-email = E-Mail-Codes
     .limit-hint = So viele E-Mails darf der Dienst pro Tag höchstens senden, gezählt ab Mitternacht UTC. Geben Sie 0 ein, um E-Mail-Codes auszuschalten.
     .return = Der Dienst darf die E-Mails selbst senden
     .return-hint = Postern gibt jeden Code dann an den Dienst, der ihn per E-Mail sendet. Das Risiko: Wer das API-Secret stiehlt, kann für jeden Benutzer des Dienstes einen gültigen Code erhalten.
-    .return-yes = Ja, Postern gibt ihm die Codes zurück
-    .return-no = Nein
     .save = E-Mail-Einstellungen speichern
     .done = Die E-Mail-Einstellungen des API-Schlüssels { $name } wurden gespeichert.
     .use = E-Mails heute: { $sent } von { $limit }

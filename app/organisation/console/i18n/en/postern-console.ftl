@@ -17,8 +17,6 @@ console-reset-sample-company = Reset the sample company
 
 ## Step-up
 
-step-up-factor = Method
-step-up-device = Device
 step-up-confirmed = Identity confirmed.
     .text = You will not be asked again for 10 minutes. You can now finish what you started.
 
@@ -65,16 +63,16 @@ admin-demo = Try the admin console
 admin-done = Done
 admin-refused = That did not work
 admin-approval-code = Approval code
-admin-invited = An invitation was sent to { $address }.
+admin-invited = An invitation is on its way to { $address }.
     .demo = The invitation to { $address } is in the demo’s outbox. You can accept it there.
     .held = This portal sends no emails, so the invitation to { $address } is held on the server. To get the invitation link, run “postern mail show { $address }” on the server.
+console-invitations-held = This portal sends no emails, so the invitations are held on the server. To get somebody’s invitation link, run “postern mail show” with their email address on the server.
 admin-refusal-no-account = There is no such account.
 
 ## OpenID Connect: what admins see
 
 application-radius-client-taken = The source address { $client } belongs to the application { $name }.
 admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
-admin-group-created = The group { $name } did not exist yet, so it was created.
 admin-refusal-no-group = There is no group { $name }. Check the name, or create the group first.
 
 ## Console: frame and components
@@ -379,6 +377,7 @@ console-bulk-resend =
            *[other] An invitation is on its way to { $count } people.
         }
     .result = Invitation on its way
+    .held = Invitation held
 console-bulk-send =
     .question =
         { $count ->
@@ -459,6 +458,9 @@ console-bulk-skipped =
     .not-sent = Has not been sent an invitation yet.
     .not-accepted = Has not accepted the invitation yet.
     .has-had-key = Has had a passkey before. An enrolment window only helps with a first passkey.
+    .interrupted = Possibly changed. The store failed at this point, so check this person.
+    .not-reached = Not changed, because Postern had to stop.
+console-bulk-interrupted = Postern had to stop before it had finished
 console-bulk-remaining = You selected more people than can be changed at once. After this step, you can continue with the remaining { $count }.
 console-bulk-nothing-to-do = This would change nothing for these people.
 console-bulk-nothing-changed = Nothing was changed.
@@ -656,9 +658,8 @@ console-person-unlock = Unlock
 console-person-remind = Send reminder
     .done = A reminder is on its way to { $address }.
 console-person-resend = Resend invitation
-    .done = A new invitation is on its way to { $address }.
+    .done = Earlier invitation links no longer work.
 console-person-send = Send invitation
-    .done = An invitation is on its way to { $address }.
 console-person-invite-again = Invite again
 console-person-revoke-invitation = Revoke invitation
     .question = Revoke the invitation of { $name }?
@@ -688,7 +689,6 @@ console-person-sign-out = Sign out
 console-person-end-sessions = Sign out everywhere
     .question = Sign { $name } out everywhere?
     .text = They are signed out on every device, and none of their browsers is trusted any more. Their sign-in methods and app passwords keep working.
-    .tokens = Admin tokens that will be revoked
     .done = { $name } was signed out everywhere.
 console-person-disable = Disable
     .question = Disable { $name }?
@@ -734,9 +734,18 @@ console-person-unlink = Unlink from the directory
     .disabled = It stays disabled until you enable it.
     .done = { $name } was unlinked from the directory.
 console-person-own-account = This is your own account.
-console-person-stays-signed-in = Postern cannot sign the person out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
-console-person-loses-applications = They lose access to { $names }.
-console-person-loses-groups = They are removed from { $names }.
+console-person-stays-signed-in = { $people ->
+            [one] Postern cannot sign the person out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
+           *[other] Postern cannot sign these people out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
+        }
+console-person-loses-applications = { $people ->
+            [one] They lose access to { $names }.
+           *[other] Between them, they lose access to { $names }.
+        }
+console-person-loses-groups = { $people ->
+            [one] They are removed from { $names }.
+           *[other] Between them, they are removed from { $names }.
+        }
 console-person-loses-admin-tokens = { $count ->
             [one] Their admin token is revoked.
            *[other] Their { $count } admin tokens are revoked.
@@ -768,14 +777,12 @@ console-person-set-name = Change name
     .done = The name is now { $name }.
     .removed = The name was removed.
 console-person-set-address = Change email address
-    .label = New email address
     .optional = New email address (optional)
     .hint = Changing the address signs { $name } out everywhere, and their app passwords stop working. They cannot open any application until they enter a code that is sent to the new address. The “This wasn’t me” links in earlier emails stop working too, so if an intruder took over the account, remove the intruder’s sign-in methods yourself.
     .invited = If their invitation is still valid, it is sent again to the new address, and the link in the earlier invitation stops working.
     .done = The address of { $name } is now { $address }.
+    .own = You cannot change your own email address here. Ask another administrator, or run “postern accounts set-address { $address } NEW-ADDRESS” on the server.
 console-person-set-groups = Change groups
-    .join = Add to
-    .leave = Remove from
     .link = Change
     .hint = Groups decide which applications the person can open.
     .unchanged = The groups of { $name } are unchanged.
@@ -1286,7 +1293,6 @@ console-sent-groups = Groups that it receives
     .choose = Choose a group
     .everyone = All people
     .send-all = Remove the list and send all groups
-    .all = All groups
     .administrators = People in { $groups } administer { $name }.
     .no-administrators = To make the members of a group administrators of this application, send that group under the name { $role }.
     .placeholder = If a person is in none of the listed groups, the application receives the group name “{ $name }” for them.
@@ -1517,6 +1523,7 @@ console-access-would-be-asked = { $level ->
     [3] { $count } would be asked to add a passkey.
    *[other] { $count } would be asked to add a second factor.
     }
+    .radius = { $count } would have to add an authenticator app or a hardware token, because RADIUS cannot use a passkey.
 console-access-ready = Ready
 console-access-not-ready = Not ready
 console-access-lose = People who lose access
@@ -1525,6 +1532,7 @@ console-access-lacking = { $level ->
     [3] People without a passkey
    *[other] People without a second factor
     }
+    .radius = People without an authenticator app or a hardware token
 console-access-email-code = People who may be asked for an email code
 console-access-nobody-affected = Nobody gains or loses access
 console-access-last-active = Last active
@@ -1549,7 +1557,6 @@ console-access-remind = { $count ->
    *[other] Email the { $number } people who are not ready
     }
 console-access-remind-first = Email the first { $count } people who are not ready
-console-access-reminders = Email the people who are not ready
 console-access-enrol = For the next { $days } days, let these people add their first passkey without approval
     .hint = During that time, an attacker who phishes a person’s sign-in codes could add a passkey too. If you leave this off, you must approve each person’s first passkey once the application requires one.
 console-access-announced = { $level ->
@@ -1764,6 +1771,7 @@ console-event-with-recovery-code = a recovery code
 console-event-with-access-code = a temporary access code
 console-event-with-other = another method
 console-event-test-email-sent = { $actor } sent a test email to { $address }.
+console-event-test-email-failed = { $actor } could not send a test email to { $address }.
 
 ## Console: hardware tokens and API tokens
 
@@ -1889,8 +1897,6 @@ console-key-email = Email codes
     .limit-hint = The most emails that the service may send in a day, counted from midnight UTC. Enter 0 to turn email codes off.
     .return = Let the service send the emails itself
     .return-hint = Postern then gives each code to the service, which emails it. The risk is that anyone who steals the API secret can get a valid code for any of the service’s users.
-    .return-yes = Yes, Postern returns the codes to it
-    .return-no = No
     .save = Save email settings
     .done = The email settings of the API key { $name } were saved.
     .use = Emails today: { $sent } of { $limit }

@@ -16,8 +16,6 @@ console-reset-sample-company = Réinitialiser l’entreprise fictive
 
 ## Step-up
 
-step-up-factor = Méthode
-step-up-device = Appareil
 step-up-confirmed = Identité confirmée.
     .text = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
 
@@ -64,16 +62,16 @@ admin-demo = Essayer la console d’administration
 admin-done = Terminé
 admin-refused = L’action a échoué
 admin-approval-code = Code d’approbation
-admin-invited = Une invitation a été envoyée à { $address }.
+admin-invited = Une invitation est en cours d’envoi à { $address }.
     .demo = L’invitation pour { $address } est dans la boîte d’envoi de la démo. Vous pouvez l’y accepter.
     .held = Ce portail n’envoie pas d’e-mails : l’invitation pour { $address } est donc retenue sur le serveur. Pour obtenir le lien d’invitation, exécutez « postern mail show { $address } » sur le serveur.
+console-invitations-held = Ce portail n’envoie pas d’e-mails : les invitations sont donc retenues sur le serveur. Pour obtenir le lien d’invitation d’une personne, exécutez « postern mail show » avec son adresse e-mail sur le serveur.
 admin-refusal-no-account = Ce compte n’existe pas.
 
 ## OpenID Connect: what admins see
 
 application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
 admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.
-admin-group-created = Le groupe { $name } n’existait pas et a été créé.
 admin-refusal-no-group = Le groupe { $name } n’existe pas. Vérifiez le nom, ou créez d’abord le groupe.
 
 ## Console: frame and components
@@ -378,6 +376,7 @@ console-bulk-resend =
            *[other] Une invitation est en cours d’envoi à { $count } personnes.
         }
     .result = Invitation en cours d’envoi
+    .held = Invitation retenue
 console-bulk-send =
     .question =
         { $count ->
@@ -458,6 +457,9 @@ console-bulk-skipped =
     .not-sent = Aucune invitation ne lui a encore été envoyée.
     .not-accepted = N’a pas encore accepté l’invitation.
     .has-had-key = A déjà eu une clé d’accès. Un délai de configuration ne sert que pour la première clé.
+    .interrupted = Compte peut-être modifié. Le stockage est tombé en panne à ce moment : vérifiez cette personne.
+    .not-reached = Compte non modifié, car Postern a dû s’arrêter.
+console-bulk-interrupted = Postern a dû s’arrêter avant d’avoir terminé
 console-bulk-remaining = Vous avez sélectionné plus de personnes qu’il n’est possible d’en traiter à la fois. Après cette étape, vous pourrez continuer avec les autres ({ $count }).
 console-bulk-nothing-to-do = Cela ne changerait rien pour ces personnes.
 console-bulk-nothing-changed = Rien n’a été modifié.
@@ -655,9 +657,8 @@ console-person-unlock = Débloquer
 console-person-remind = Envoyer un rappel
     .done = Un rappel est en cours d’envoi à { $address }.
 console-person-resend = Renvoyer l’invitation
-    .done = Une nouvelle invitation est en cours d’envoi à { $address }.
+    .done = Les liens d’invitation précédents ne fonctionnent plus.
 console-person-send = Envoyer l’invitation
-    .done = Une invitation est en cours d’envoi à { $address }.
 console-person-invite-again = Inviter de nouveau
 console-person-revoke-invitation = Révoquer l’invitation
     .question = Révoquer l’invitation de { $name } ?
@@ -687,7 +688,6 @@ console-person-sign-out = Déconnecter
 console-person-end-sessions = Déconnecter partout
     .question = Déconnecter { $name } partout ?
     .text = Toutes les sessions sont fermées, et aucun navigateur ne reste de confiance. Les méthodes de connexion et les mots de passe d’application continuent de fonctionner.
-    .tokens = Jetons d’administration qui seront révoqués
     .done = Toutes les sessions de { $name } ont été fermées.
 console-person-disable = Désactiver
     .question = Désactiver { $name } ?
@@ -733,9 +733,18 @@ console-person-unlink = Dissocier de l’annuaire
     .disabled = Il reste désactivé jusqu’à ce que vous l’activiez.
     .done = Le compte de { $name } a été dissocié de l’annuaire.
 console-person-own-account = Il s’agit de votre propre compte.
-console-person-stays-signed-in = La personne peut rester connectée à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas l’en déconnecter. Fermez-y ses sessions vous-même.
-console-person-loses-applications = La personne perd l’accès à { $names }.
-console-person-loses-groups = La personne est retirée de { $names }.
+console-person-stays-signed-in = { $people ->
+            [one] La personne peut rester connectée à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas l’en déconnecter. Fermez-y ses sessions vous-même.
+           *[other] Ces personnes peuvent rester connectées à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas les en déconnecter. Fermez-y leurs sessions vous-même.
+        }
+console-person-loses-applications = { $people ->
+            [one] La personne perd l’accès à { $names }.
+           *[other] Prises ensemble, ces personnes perdent l’accès à { $names }.
+        }
+console-person-loses-groups = { $people ->
+            [one] La personne est retirée de { $names }.
+           *[other] Prises ensemble, ces personnes sont retirées de { $names }.
+        }
 console-person-loses-admin-tokens = { $count ->
             [one] Son jeton d’administration est révoqué.
            *[other] Ses { $count } jetons d’administration sont révoqués.
@@ -767,14 +776,12 @@ console-person-set-name = Modifier le nom
     .done = Le nom est maintenant { $name }.
     .removed = Le nom a été supprimé.
 console-person-set-address = Modifier l’adresse e-mail
-    .label = Nouvelle adresse e-mail
     .optional = Nouvelle adresse e-mail (facultatif)
     .hint = Changer l’adresse déconnecte { $name } partout et révoque ses mots de passe d’application. La personne ne pourra ouvrir aucune application avant d’avoir saisi un code envoyé à la nouvelle adresse. Les liens « Ce n’était pas moi » des e-mails précédents cessent aussi de fonctionner. Si un intrus a pris le contrôle du compte, supprimez donc vous-même ses méthodes de connexion.
     .invited = Si son invitation est encore valable, elle est renvoyée à la nouvelle adresse, et le lien de l’invitation précédente cesse de fonctionner.
     .done = L’adresse de { $name } est maintenant { $address }.
+    .own = Vous ne pouvez pas modifier votre propre adresse e-mail ici. Demandez à un autre administrateur, ou exécutez « postern accounts set-address { $address } NOUVELLE-ADRESSE » sur le serveur.
 console-person-set-groups = Modifier les groupes
-    .join = Ajouter à
-    .leave = Retirer de
     .link = Modifier
     .hint = Les groupes déterminent les applications que la personne peut ouvrir.
     .unchanged = Les groupes de { $name } sont inchangés.
@@ -1285,7 +1292,6 @@ console-sent-groups = Groupes transmis
     .choose = Choisir un groupe
     .everyone = Tout le monde
     .send-all = Supprimer la liste et transmettre tous les groupes
-    .all = Tous les groupes
     .administrators = Les membres de { $groups } administrent { $name }.
     .no-administrators = Pour que les membres d’un groupe administrent cette application, transmettez ce groupe sous le nom { $role }.
     .placeholder = Si une personne n’appartient à aucun des groupes listés, l’application reçoit pour elle le nom de groupe « { $name } ».
@@ -1516,6 +1522,7 @@ console-access-would-be-asked = { $level ->
     [3] Personnes invitées à ajouter une clé d’accès : { $count }.
    *[other] Personnes invitées à ajouter un second facteur : { $count }.
     }
+    .radius = Personnes qui devraient ajouter une application d’authentification ou un jeton matériel, car RADIUS ne peut pas utiliser de clé d’accès : { $count }.
 console-access-ready = Prêtes
 console-access-not-ready = Pas prêtes
 console-access-lose = Personnes qui perdent l’accès
@@ -1524,6 +1531,7 @@ console-access-lacking = { $level ->
     [3] Personnes sans clé d’accès
    *[other] Personnes sans second facteur
     }
+    .radius = Personnes sans application d’authentification ni jeton matériel
 console-access-email-code = Personnes qui devront peut-être saisir un code par e-mail
 console-access-nobody-affected = Personne n’obtient ni ne perd l’accès
 console-access-last-active = Dernière activité
@@ -1548,7 +1556,6 @@ console-access-remind = { $count ->
    *[other] Écrire aux { $number } personnes qui ne sont pas prêtes
     }
 console-access-remind-first = Écrire aux { $count } premières personnes qui ne sont pas prêtes
-console-access-reminders = Écrire aux personnes qui ne sont pas prêtes
 console-access-enrol = Pendant les { $days } prochains jours, laisser ces personnes ajouter leur première clé d’accès sans approbation
     .hint = Pendant ce temps, un attaquant qui obtiendrait les codes de connexion d’une personne par hameçonnage pourrait aussi ajouter une clé d’accès. Sans cette option, vous devrez approuver la première clé de chaque personne dès que l’application en exigera une.
 console-access-announced = { $level ->
@@ -1763,6 +1770,7 @@ console-event-with-recovery-code = un code de récupération
 console-event-with-access-code = un code d’accès temporaire
 console-event-with-other = une autre méthode
 console-event-test-email-sent = { $actor } a envoyé un e-mail de test à { $address }.
+console-event-test-email-failed = { $actor } n’a pas pu envoyer un e-mail de test à { $address }.
 
 ## Console: hardware tokens and API tokens
 
@@ -1888,8 +1896,6 @@ console-key-email = Codes par e-mail
     .limit-hint = Le nombre maximal d’e-mails que le service peut envoyer par jour, à compter de minuit UTC. Saisissez 0 pour désactiver les codes par e-mail.
     .return = Le service peut envoyer lui-même les e-mails
     .return-hint = Postern remet alors chaque code au service, qui l’envoie par e-mail. Le risque : quiconque vole le secret d’API peut obtenir un code valide pour tout utilisateur du service.
-    .return-yes = Oui, Postern lui renvoie les codes
-    .return-no = Non
     .save = Enregistrer les paramètres d’e-mail
     .done = Les paramètres d’e-mail de la clé d’API { $name } ont été enregistrés.
     .use = E-mails aujourd’hui : { $sent } sur { $limit }

@@ -159,8 +159,8 @@ fn baseline_of(settings: &ApplicationFields) -> Baseline {
     baseline
 }
 
-/// Returns the fields that somebody else has changed since the form was opened. `shown` has the values
-/// that the form showed then. If it is `None`, the result is empty.
+/// Returns the fields that somebody else has changed since the form was opened. `shown` has the values that the form
+/// showed then. If it is `None`, the result is empty.
 fn changed_meanwhile(saved: &ApplicationFields, shown: Option<&Baseline>) -> Vec<FormField> {
     let values = form_values(saved).into_iter();
     let changed = values.filter(|(field, value)| shown.is_some_and(|shown| !shown.contains(field.name, value)));

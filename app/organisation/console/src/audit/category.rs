@@ -142,6 +142,7 @@ impl Category {
             | Action::SigningKeysRotated
             | Action::StoreRestored
             | Action::StoreUpgraded
+            | Action::TestEmailFailed
             | Action::TestEmailSent => Self::System,
         }
     }
@@ -169,6 +170,7 @@ pub fn mark(action: Action) -> (IconName, Tone) {
         Action::FactorAdded => (IconName::Key, Tone::Positive),
         Action::EnrolmentWindowOpened => (IconName::Clock, Tone::Warning),
         Action::InvitationSent | Action::ReminderSent | Action::TestEmailSent => (IconName::Mail, Tone::Neutral),
+        Action::TestEmailFailed => (IconName::Mail, Tone::Warning),
         Action::FactorsReset | Action::RecoveryLinkIssued => (IconName::LifeBuoy, Tone::Warning),
         Action::AccountReported
         | Action::ApplicationLocked

@@ -172,6 +172,7 @@ fn template(event: &AuditEvent) -> String {
         Action::SigningKeysRotated => with_slots!("console-event-signing-keys-rotated", actor),
         Action::StoreRestored => with_slots!("console-event-store-restored", actor),
         Action::StoreUpgraded => t!("console-event-store-upgraded"),
+        Action::TestEmailFailed => with_slots!("console-event-test-email-failed", actor, address),
         Action::TestEmailSent => with_slots!("console-event-test-email-sent", actor, address),
         Action::TrustRevoked => with_slots!("console-event-trust-revoked", actor),
     }

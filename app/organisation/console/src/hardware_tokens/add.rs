@@ -3,9 +3,9 @@
 use postern_identity::import::FileProblem;
 use postern_management::{SeedEncoding, SeedFields, SeedFile};
 
-use crate::IMPORT_SUMMARY_LIMIT;
 use crate::prelude::*;
 use crate::refusal::invalid_setting;
+use crate::{IMPORT_SUMMARY_LIMIT, interruption};
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const IMPORT: Page = paths::IMPORT_TOKENS;
@@ -31,11 +31,15 @@ async fn load_new(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm<Console>)]
 async fn import(file: SecretText, password: SecretText) -> UiResult {
-    let admin: Management = extract_with_state(&Import::state()).await?;
+    let console = Import::state();
+    let admin: Management = extract_with_state(&console).await?;
+    let frame = Frame::load(&console, &admin, paths::IMPORT_TOKENS).await?;
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
-    let report = admin.hardware_tokens().import(file, password).await?;
-    Ok(done(LIST, report.describe(IMPORT_SUMMARY_LIMIT)))
+    match admin.hardware_tokens().import(file, password).await {
+        Ok(report) => Ok(done(LIST, report.describe(IMPORT_SUMMARY_LIMIT))),
+        Err(error) => interruption::reply(frame, t!("console-import-tokens"), error),
+    }
 }
 
 async fn summarize_import(admin: Management, form: Import) -> UiResult<ActionSummary> {

@@ -1,7 +1,8 @@
 //! Assigning a token to a person. The URL can name the token (`id`) or the person (`person`).
 
-use postern_admin::AccountPage;
+use postern_admin::{AccountPage, AccountSummary};
 use postern_core::engine::Paged;
+use postern_identity::people::AccountStatus;
 use postern_management::{InventoryToken, TokenFilter};
 
 use crate::prelude::*;
@@ -73,8 +74,12 @@ fn no_tokens(frame: &Frame) -> AnyView {
 }
 
 fn assign_form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> AnyView {
-    let out_of_reach = people.items.iter().filter(|person| !frame.may_change(person.role.is_some(), SupportAccounts));
-    let unavailable = out_of_reach.map(|person| (person.id.clone(), t!("console-people-status", "has-role"))).collect();
+    let obstacle = |person: &AccountSummary| match person.status {
+        _ if !frame.may_change(person.role.is_some(), SupportAccounts) => Some(t!("console-people-status", "has-role")),
+        AccountStatus::Disabled => Some(t!("console-bulk-skipped", "disabled")),
+        _ => None,
+    };
+    let unavailable = people.items.iter().filter_map(|person| Some((person.id.clone(), obstacle(person)?))).collect();
     let chosen = if let [only] = people.items.as_slice() { vec![only.id.clone()] } else { Vec::new() };
 
     let fields = view! {

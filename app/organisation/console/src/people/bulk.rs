@@ -3,7 +3,9 @@
 //! Its form posts the IDs of the people whom the page shows, rather than the list's filters. Somebody who starts to
 //! match the filters after the page has loaded is therefore not affected.
 
-use postern_admin::{AccountAction, AdminError, ApiKeyView};
+use http::StatusCode;
+use itertools::Itertools as _;
+use postern_admin::{AccountAction, AdminError, ApiKeyView, Losses, first_entries};
 use postern_core::model::{GroupName, UserId};
 use postern_management::{BulkEntry, BulkPreview, GroupView, Selection};
 use postern_web::ui::path::parameter;
@@ -13,6 +15,7 @@ use super::bulk_result::{self, BulkReport};
 use super::list_query::ListQuery;
 use crate::api_keys::stopping_services;
 use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
+use crate::person::consequences::{describe_losses, list};
 use crate::prelude::*;
 use crate::query_string;
 
@@ -33,10 +36,34 @@ pub struct Proposal {
     /// The groups to choose from, if the action needs a group and none has been chosen.
     pub groups: Vec<GroupView>,
     pub preview: BulkPreview,
+    /// What the people whom the action affects would lose.
+    pub losses: Losses,
     /// The API keys that would stop working.
     pub keys: Vec<ApiKeyView>,
     /// The query string of the page.
     pub query: String,
+}
+
+impl Proposal {
+    async fn load(admin: &Management, action: AccountAction, group: &str, selection: Selection) -> Result<Self> {
+        let group = parse_group(action, group)?;
+        let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
+        let affected: Vec<_> = preview.entries.iter().filter(|it| it.skip.is_none()).map(|it| it.person.id).collect();
+
+        let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
+        let takes_away = matches!(action, AccountAction::Disable | AccountAction::RevokeInvitation);
+        let losses = if takes_away { admin.diagnosis().losses(&affected).await? } else { Losses::default() };
+        let keys =
+            if action == AccountAction::Disable { admin.api_keys().depending_on(&affected).await? } else { Vec::new() };
+        Ok(Self { action, group, groups, preview, losses, keys, query: query_string() })
+    }
+
+    /// Says what the action leads to, for the confirmation page and for the page that asks for the passkey.
+    fn consequences(&self) -> Vec<String> {
+        let count = self.preview.entries.iter().filter(|entry| entry.skip.is_none()).count();
+        [vec![bulk_texts(self.action, "", count).consequence], describe_losses(self.action, &self.losses, count)]
+            .concat()
+    }
 }
 
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
@@ -55,8 +82,8 @@ async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
 /// Builds the bulk action to confirm from the page's query string. Returns `None` if nobody is selected.
 async fn propose(admin: &Management, list_query: &ListQuery) -> Result<Option<Proposal>> {
     let Some(action) = query("action") else { return Ok(None) };
-    let action = parse(&action, Field::Action)?;
-    let group = parse_group(action, &query("to").unwrap_or_default())?;
+    let action: AccountAction = parse(&action, Field::Action)?;
+    admin.require(action.permission())?;
 
     let selection = if query("all").is_some() {
         Selection::Matching { query: list_query.to_account_query(), cursor: query("cursor") }
@@ -66,16 +93,8 @@ async fn propose(admin: &Management, list_query: &ListQuery) -> Result<Option<Pr
         )
     };
 
-    let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
-    let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
-    let keys = if action == AccountAction::Disable {
-        let leavers: Vec<_> = preview.entries.iter().filter(|it| it.skip.is_none()).map(|it| it.person.id).collect();
-        admin.api_keys().depending_on(&leavers).await?
-    } else {
-        Vec::new()
-    };
-
-    Ok((!preview.entries.is_empty()).then(|| Proposal { action, group, groups, preview, keys, query: query_string() }))
+    let proposal = Proposal::load(admin, action, &query("to").unwrap_or_default(), selection).await?;
+    Ok((!proposal.preview.entries.is_empty()).then_some(proposal))
 }
 
 fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, AdminRefusal> {
@@ -87,9 +106,11 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, A
 /// page.
 #[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm<Console>)]
 async fn change_people(action: Text, to: Text, people: Text, page: Text, next: Text) -> UiResult {
-    let admin: Management = extract_with_state(&ChangePeople::state()).await?;
-    let report = Box::pin(apply(&admin, action.text(), to.text(), people.text())).await?;
-    Ok(bulk_result::redirect(&report, &ListQuery::parse(&page_query(&page, &people)), next.text()))
+    let console = ChangePeople::state();
+    let admin: Management = extract_with_state(&console).await?;
+    let frame = Frame::load(&console, &admin, PAGE).await?;
+    let list_query = ListQuery::parse(&page_query(&page, &people));
+    Ok(Box::pin(apply(&admin, frame, action.text(), to.text(), people.text(), &list_query, next.text())).await?)
 }
 
 /// Returns the whole query string of the confirmation page.
@@ -99,17 +120,22 @@ fn page_query(page: &Text, people: &Text) -> String {
 
 async fn summarize(admin: Management, form: ChangePeople) -> UiResult<ActionSummary> {
     let action = parse(form.action.text(), Field::Action)?;
-    let mut addresses = admin.people().addresses_of(&parse_people(form.people.text())?).await?;
+    let selection = Selection::People(parse_people(form.people.text())?);
+    let proposal = Proposal::load(&admin, action, form.to.text(), selection).await?;
+    let (affected, skipped): (Vec<_>, Vec<_>) = proposal.preview.entries.iter().partition(|it| it.skip.is_none());
 
-    let others = addresses.len().saturating_sub(MAX_SUMMARIZED);
-    addresses.truncate(MAX_SUMMARIZED);
-
-    let mut summary = ActionSummary::new(label(action))
+    // People with a role come first, so that a long list cannot hide them.
+    let addresses = |entries: &[&BulkEntry]| {
+        let known = entries.iter().filter(|it| !it.address.is_empty()).sorted_by_key(|it| !it.has_role);
+        first_entries(known.map(|it| it.address.clone()), MAX_SUMMARIZED).join(", ")
+    };
+    let services = list(proposal.keys.iter().map(ApiKeyView::label));
+    let summary = ActionSummary::new(label(action))
         .detail(t!("console-group"), form.to.text())
-        .detail(t!("console-bulk-affected"), addresses.join(", "));
-    if others > 0 {
-        summary = summary.detail(t!("console-bulk-others"), i18n::number(others));
-    }
+        .detail(t!("console-bulk-affected"), addresses(&affected))
+        .detail(t_count!("console-bulk-skipped", count = skipped.len()), addresses(&skipped))
+        .detail(t_count!("console-stopping-services", count = proposal.keys.len()), services);
+    let summary = proposal.consequences().into_iter().fold(summary, ActionSummary::consequence);
     Ok(if button_kind(action) == Kind::Danger { summary.destructive() } else { summary })
 }
 
@@ -124,12 +150,30 @@ fn parse_people(ids: &str) -> Result<Vec<UserId>, AdminRefusal> {
     ids.split_whitespace().map(|id| parse(id, Field::Person)).collect()
 }
 
-async fn apply(admin: &Management, action: &str, group: &str, people: &str) -> Result<BulkReport> {
+async fn apply(
+    admin: &Management,
+    frame: Frame,
+    action: &str,
+    group: &str,
+    people: &str,
+    list_query: &ListQuery,
+    next: &str,
+) -> Result<Reply> {
     let action = parse(action, Field::Action)?;
     let group = parse_group(action, group)?;
     let people = parse_people(people)?;
+    // Load the names first. If the store fails on the way, the result has to be shown without it, and so at once.
+    let preview = admin.people().preview_bulk_action(action, group.as_ref(), Selection::People(people.clone())).await?;
     let results = admin.people().apply_bulk_action(action, group.as_ref(), &people).await?;
-    Ok(BulkReport { action: action.name().to_owned(), group: group.map(String::from).unwrap_or_default(), results })
+    let group = group.map(String::from).unwrap_or_default();
+
+    if results.iter().any(|(_, skip)| bulk_result::is_unfinished(skip.as_ref())) {
+        let entries = preview.entries.into_iter().zip(results).map(|(entry, (_, skip))| BulkEntry { skip, ..entry });
+        let links = bulk_result::onward_links(list_query, None);
+        let view = bulk_result::view(frame, action, &group, entries.collect(), links);
+        return Ok(page_reply(label(action), view).status(StatusCode::SERVICE_UNAVAILABLE));
+    }
+    Ok(bulk_result::redirect(&BulkReport { action: action.name().to_owned(), group, results }, list_query, next))
 }
 
 pub fn title(Proposal { action, group, preview, .. }: &Proposal) -> String {
@@ -139,7 +183,9 @@ pub fn title(Proposal { action, group, preview, .. }: &Proposal) -> String {
     }
 }
 
-pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, query }: Proposal) -> AnyView {
+pub fn content(frame: &Frame, proposal: Proposal) -> AnyView {
+    let consequences = proposal.consequences().into_iter().map(|text| view! { <p>{text}</p> }).collect_view();
+    let Proposal { action, group, groups, preview, keys, query, .. } = proposal;
     let list_query = ListQuery::parse(&query);
     let cancel = cancel_url(action, &list_query, &query);
     let group = group.map(String::from);
@@ -167,14 +213,13 @@ pub fn content(frame: &Frame, Proposal { action, group, groups, preview, keys, q
 
     let label = label(action);
     let kind = button_kind(action);
-    let consequence = bulk_texts(action, "", affected.len()).consequence;
     let services = stopping_services(frame, &keys);
     let choice = needs_choice.then(|| group_field(action, groups, &list_query));
     let remaining = (remaining > 0).then(|| hint_line(t!("console-bulk-remaining", count = i18n::number(remaining))));
 
     view! {
         <Form action=ChangePeople::PATH hidden label kind cancel>
-            <p>{consequence}</p>
+            {consequences}
             {choice}
             {names(t!("console-bulk-affected"), affected)}
             {services}
@@ -207,7 +252,7 @@ fn group_field(action: AccountAction, groups: Vec<GroupView>, list_query: &ListQ
 
 /// Lists people. A long list scrolls, so that the buttons below it stay in sight.
 fn names(label: String, entries: Vec<BulkEntry>) -> AnyView {
-    let item = |BulkEntry { person, address, skip }| {
+    let item = |BulkEntry { person, address, skip, .. }| {
         let reason = skip.as_ref().map(skip_reason);
         view! { <li>{person_details(person.name().to_owned(), person.is_invited, address, reason)}</li> }
     };

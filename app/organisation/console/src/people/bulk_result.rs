@@ -1,7 +1,7 @@
 //! The page that shows the result of a bulk action for each person.
 
 use postern_admin::AccountAction;
-use postern_management::{BulkEntry, BulkResults};
+use postern_management::{BulkEntry, BulkResults, Skip};
 use serde::{Deserialize, Serialize};
 
 use super::list_query::ListQuery;
@@ -53,6 +53,11 @@ pub fn next_url(list_query: &ListQuery, action: AccountAction, group: &str, curs
     list_query.url(paths::BULK_ACTION, &parameters)
 }
 
+/// Returns whether an action was interrupted before it had dealt with a person.
+pub const fn is_unfinished(skip: Option<&Skip>) -> bool {
+    matches!(skip, Some(Skip::Interrupted | Skip::NotReached))
+}
+
 pub fn onward_links(list_query: &ListQuery, next: Option<String>) -> AnyView {
     let label = if list_query.from.is_empty() { t!("console-bulk-back") } else { t!("console-group-back") };
     view! {
@@ -74,11 +79,14 @@ pub fn view(
     let summary = if changed == 0 { t!("console-bulk-nothing-changed") } else { summary };
     let note = match entries.len() - changed {
         0 => NoteView::done(Message::new(t!("admin-done"), summary)),
+        _ if entries.iter().any(|entry| is_unfinished(entry.skip.as_ref())) => {
+            NoteView::wait(Message::new(t!("console-bulk-interrupted"), summary))
+        }
         count => NoteView::wait(Message::new(t_count!("console-bulk-skipped", count = count), summary)),
     };
 
     entries.sort_by_key(|entry| entry.skip.is_none());
-    let row = |BulkEntry { person, address, skip }| {
+    let row = |BulkEntry { person, address, skip, .. }| {
         let (tone, icon, text) = match skip {
             Some(skip) => (Tone::Warning, IconName::Alert, skip_reason(&skip)),
             None => (Tone::Positive, IconName::Check, result.clone()),

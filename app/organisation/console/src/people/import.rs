@@ -4,18 +4,24 @@
 use std::collections::BTreeMap;
 
 use itertools::Itertools as _;
-use postern_admin::{AdminError, ImportPreview, InvitationReport, PlannedInvitation, first_entries, parse_groups};
+use postern_admin::{
+    AdminError, ImportPreview, Invitation, InvitationReport, PlannedInvitation, first_entries, parse_groups,
+};
 use postern_core::model::GroupName;
 use postern_management::GroupView;
 
-use crate::IMPORT_SUMMARY_LIMIT;
 use crate::end_date::last_moment;
 use crate::prelude::*;
+use crate::{IMPORT_SUMMARY_LIMIT, interruption};
 
 const PAGE: Page = paths::IMPORT;
 
 /// How many people a preview lists.
 const MAX_ROWS: usize = 1_000;
+
+/// How many people the page that asks for the passkey lists, and how many bytes they may take up in the session's note.
+const MAX_SUMMARIZED: usize = 100;
+const MAX_SUMMARIZED_BYTES: usize = 12 * 1024;
 
 const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben@example.org,Ben Cole,staff";
 
@@ -45,31 +51,69 @@ async fn import(file: SecretText, digest: Text, #[server(default)] groups: Vec<S
     let admin: Management = extract_with_state(&console).await?;
 
     let groups = parse_groups(&groups.join(","), &[])?;
-    let refusal =
-        match admin.invitations().import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
-            Ok(report) => {
-                return Ok(done(paths::PEOPLE, report.describe(IMPORT_SUMMARY_LIMIT)).with_query("status=invited"));
-            }
-            Err(AdminError::Refused(refusal @ AdminRefusal::ChangedSincePreview)) => refusal,
-            Err(error) => return Err(error.into()),
-        };
-    show_preview(&console, &admin, file.text(), &groups, refusal.into()).await
+    let frame = Frame::load(&console, &admin, PAGE).await?;
+    match admin.invitations().import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
+        Ok(report) => Ok(done(paths::PEOPLE, describe_report(&report)).with_query("status=invited")),
+        Err(AdminError::Refused(refusal @ AdminRefusal::ChangedSincePreview)) => {
+            show_preview(&console, &admin, file.text(), &groups, refusal.into()).await
+        }
+        Err(error) => interruption::reply(frame, t!("console-import"), error),
+    }
+}
+
+/// Says what inviting a list or a file has done.
+pub fn describe_report(report: &InvitationReport) -> String {
+    let held = (holds_emails() && report.invited > 0).then(|| t!("console-invitations-held"));
+    std::iter::once(report.describe(IMPORT_SUMMARY_LIMIT)).chain(held).join("\n")
 }
 
 async fn summarize(admin: Management, form: Import) -> UiResult<ActionSummary> {
     let groups = parse_groups(&form.groups.join(","), &[])?;
-    let ImportPreview { people, report, .. } =
-        admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?;
-    let addresses = people.iter().map(|person| &person.invitation.address.ascii_address).join(", ");
-    let groups = people.iter().flat_map(|person| &person.invitation.groups).sorted().dedup().join(", ");
+    Ok(summarize_preview(&admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?))
+}
 
-    let summary = ActionSummary::new(t_count!("console-import", "send", count = people.len()))
-        .detail(t!("console-email-address"), addresses)
-        .detail(t!("console-groups"), groups);
+/// Puts everything that the preview page shows into a summary for the page that asks for the passkey.
+pub fn summarize_preview(ImportPreview { people, report, .. }: &ImportPreview) -> ActionSummary {
+    let mut summary = ActionSummary::new(t_count!("console-import", "send", count = people.len()));
+    let mut bytes = 0;
+    for person in people.iter().take(MAX_SUMMARIZED) {
+        let line = person_in_one_line(person);
+        bytes += line.len();
+        if bytes > MAX_SUMMARIZED_BYTES {
+            break;
+        }
+        summary = summary.detail(status(person).0, line);
+    }
+    if let omitted @ 1.. = people.len() - summary.details.len() {
+        summary = summary.detail(t!("console-bulk-others"), i18n::number(omitted));
+    }
 
-    // Add a separate warning that names the addresses outside the organisation's domains. The summary shortens long
-    // lists, so the admin might otherwise not see those addresses.
-    Ok(report.external_warning(IMPORT_SUMMARY_LIMIT).into_iter().fold(summary, ActionSummary::consequence))
+    for (title, names) in name_lists(report) {
+        summary = summary.detail(title, names.join(", "));
+    }
+    let (title, skipped) = skipped_people(report, IMPORT_SUMMARY_LIMIT);
+    warnings(report).fold(summary.detail(title, skipped.join(" ")), ActionSummary::consequence)
+}
+
+/// Describes a planned invitation. The display name comes last, because it could imitate the other parts.
+fn person_in_one_line(person: &PlannedInvitation) -> String {
+    let Invitation { address, groups, ends_at, display_name, .. } = &person.invitation;
+    let user_name = person.final_user_name().map(|name| format!(" ({name})")).unwrap_or_default();
+    let parts = [
+        Some(format!("{}{user_name}", address.ascii_address)),
+        (!groups.is_empty()).then(|| groups.iter().join(", ")),
+        last_moment(ends_at.as_deref()).map(|at| t!("console-end-date", "until", day = i18n::time::day(at))),
+        display_name.clone(),
+    ];
+    parts.into_iter().flatten().join(" · ")
+}
+
+fn status(person: &PlannedInvitation) -> (String, Tone) {
+    if person.is_new { (t!("console-import-new"), Tone::Positive) } else { (t!("console-import-again"), Tone::Warning) }
+}
+
+fn warnings(report: &InvitationReport) -> impl Iterator<Item = String> + use<> {
+    report.external_warning(IMPORT_SUMMARY_LIMIT).into_iter().chain(report.user_name_warning())
 }
 
 async fn show_preview(
@@ -162,8 +206,7 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(FormField
     }
     .into_any();
 
-    let notes = [report.external_warning(IMPORT_SUMMARY_LIMIT), report.user_name_warning()];
-    let notes = notes.map(|text| text.map(warning_banner));
+    let notes = warnings(&report).map(warning_banner).collect_view();
     let table = planned_people(people);
     view! { <ConsolePage frame title parents lede actions>{notes}<Columns side=facts>{table}</Columns></ConsolePage> }
         .into_any()
@@ -195,11 +238,10 @@ fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
 }
 
 fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView> {
-    let PlannedInvitation { invitation, is_new, has_chosen_user_name, .. } = person;
-    let user_name = has_chosen_user_name.then(|| hint_suffix(invitation.user_name));
+    let user_name = person.final_user_name().map(|name| hint_suffix(name.to_owned()));
+    let (text, tone) = status(&person);
+    let invitation = person.invitation;
     let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
-    let (text, tone) =
-        if is_new { (t!("console-import-new"), Tone::Positive) } else { (t!("console-import-again"), Tone::Warning) };
     let last_day = last_moment(invitation.ends_at.as_deref()).map(i18n::time::day).unwrap_or_default();
 
     let mut cells = vec![
@@ -214,26 +256,33 @@ fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView
 
 /// Lists the groups, the ignored columns and who is skipped.
 fn report_sections(report: &InvitationReport) -> AnyView {
+    let tags = name_lists(report).map(|(title, names)| {
+        (!names.is_empty()).then(|| view! { <Section title><Tags names /></Section> }.into_any())
+    });
+    let (title, items) = skipped_people(report, MAX_ROWS);
+    let skipped = (!items.is_empty()).then(|| view! { <Section title><Bullets items /></Section> }.into_any());
+    (tags, skipped).into_any()
+}
+
+/// Returns the groups that are given, created and lost, and the ignored columns, each list with its title.
+fn name_lists(report: &InvitationReport) -> [(String, Vec<String>); 4] {
     let counted = |groups: &BTreeMap<String, usize>| -> Vec<String> {
         groups.iter().map(|(name, count)| format!("{name} ({})", i18n::number(*count))).collect()
     };
-    let tags = |title: String, names: Vec<String>| {
-        let names = first_entries(names.into_iter(), IMPORT_SUMMARY_LIMIT);
-        (!names.is_empty()).then(|| view! { <Section title><Tags names /></Section> }.into_any())
-    };
+    [
+        (t!("console-groups"), counted(&report.groups)),
+        (t!("console-import-new-groups"), report.created_groups.clone()),
+        (t!("console-import-removed-groups"), counted(&report.removed_groups)),
+        (t!("console-import-ignored-columns"), report.ignored_columns.clone()),
+    ]
+    .map(|(title, names)| (title, first_entries(names.into_iter(), IMPORT_SUMMARY_LIMIT)))
+}
 
-    let mut items = first_entries(report.skipped.iter().map(ToString::to_string), MAX_ROWS);
+/// Returns a title that counts the skipped people, and the reasons for up to `max` of them.
+fn skipped_people(report: &InvitationReport, max: usize) -> (String, Vec<String>) {
+    let mut items = first_entries(report.skipped.iter().map(ToString::to_string), max);
     if report.already_invited > 0 {
         items.insert(0, t_count!("console-import-already-invited", count = report.already_invited));
     }
-    let title = t_count!("console-bulk-skipped", count = report.skipped.len() + report.already_invited);
-
-    [
-        tags(t!("console-groups"), counted(&report.groups)),
-        tags(t!("console-import-new-groups"), report.created_groups.clone()),
-        tags(t!("console-import-removed-groups"), counted(&report.removed_groups)),
-        tags(t!("console-import-ignored-columns"), report.ignored_columns.clone()),
-        (!items.is_empty()).then(|| view! { <Section title><Bullets items /></Section> }.into_any()),
-    ]
-    .into_any()
+    (t_count!("console-bulk-skipped", count = report.skipped.len() + report.already_invited), items)
 }

@@ -3,14 +3,16 @@
 //! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
 //! submitting it again.
 
-use postern_admin::{Invitation, InviteeFields};
+use postern_admin::{AdminError, InvitationReport, InviteeFields};
 use postern_core::model::{EmailAddress, Language, UserName};
 use postern_identity::admission::Invitee;
 use postern_management::GroupView;
 
-use crate::IMPORT_SUMMARY_LIMIT;
+use super::import::{describe_report, summarize_preview};
+use crate::email::invitation_result;
 use crate::end_date::{end_date_field, last_moment};
 use crate::prelude::*;
+use crate::{IMPORT_SUMMARY_LIMIT, interruption};
 
 const PAGE: Page = paths::INVITE;
 
@@ -52,41 +54,62 @@ async fn invite(
     #[server(default)] groups: Vec<String>,
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
-    let admin: Management = extract_with_state(&Invite::state()).await?;
+    let console = Invite::state();
+    let admin: Management = extract_with_state(&console).await?;
     admin.require(SupportAccounts)?;
+    let form = Invite { address, name, username, language, end_date, note, named_addresses, groups, user_names };
+    let invitees = read_form(&admin, &form)?;
+
+    let proposals = admin.invitations().propose_user_names(&invitees).await.map_err(|error| locate(error, &form))?;
+    if !proposals.is_empty() {
+        return Ok(ask_to_confirm(invitees, proposals));
+    }
+
+    let frame = Frame::load(&console, &admin, PAGE).await?;
+    match admin.invitations().invite_all(invitees.clone()).await {
+        Ok(report) => Ok(done(paths::PEOPLE, describe(&invitees, &report)).with_query("status=invited&sort=newest")),
+        Err(error) => interruption::reply(frame, t!("console-invite"), error),
+    }
+}
+
+/// Returns the people whom the form invites.
+fn read_form(admin: &Management, form: &Invite) -> UiResult<Vec<Invitee>> {
     let fields = InviteeFields {
-        address: address.text().to_owned(),
-        name: Some(name.text().to_owned()),
-        username: Some(username.text().to_owned()),
-        end_date: Some(end_date.text().to_owned()),
-        groups: Some(groups.join(",")),
-        language: Some(language.text().to_owned()),
-        note: Some(note.text().to_owned()),
+        address: form.address.text().to_owned(),
+        name: Some(form.name.text().to_owned()),
+        username: Some(form.username.text().to_owned()),
+        end_date: Some(form.end_date.text().to_owned()),
+        groups: Some(form.groups.join(",")),
+        language: Some(form.language.text().to_owned()),
+        note: Some(form.note.text().to_owned()),
     };
     let mut invitees = fields.parse_list(i18n::current(), admin.time_zone())?;
-    for (position, (address, user_name)) in confirmed_names(&named_addresses, &user_names).into_iter().enumerate() {
+    for (position, (address, user_name)) in confirmed_names(&form.named_addresses, &form.user_names).enumerate() {
         if let Some(invitee) = invitees.iter_mut().find(|invitee| invitee.address.to_punycode() == address) {
             let invalid = |refusal| UiError::from(refusal).about(format!("user_names[{position}]"));
             invitee.user_name = Some(parse(user_name, Field::Username).map_err(invalid)?);
         }
     }
+    Ok(invitees)
+}
 
-    let proposals = admin.invitations().propose_user_names(&invitees).await?;
-    if !proposals.is_empty() {
-        return Ok(ask_to_confirm(invitees, proposals));
+/// Attributes a problem with one person to their user name, if the form has a field for that.
+fn locate(error: AdminError, form: &Invite) -> UiError {
+    let position = form.named_addresses.text().split_whitespace().position(|address| match &error {
+        AdminError::Refused(AdminRefusal::InvalidFile(problems)) => problems.lines()[0].starts_with(address),
+        error => matches!(error, AdminError::Refused(AdminRefusal::UserNameTaken)),
+    });
+    match position {
+        Some(position) => UiError::from(error).about(format!("user_names[{position}]")),
+        None => error.into(),
     }
-
-    let message = match invitees.as_slice() {
-        [invitee] => describe(admin.invitations().invite(invitee.clone()).await?),
-        _ => admin.invitations().invite_all(invitees).await?.describe(IMPORT_SUMMARY_LIMIT),
-    };
-    Ok(done(paths::PEOPLE, message).with_query("status=invited&sort=newest"))
 }
 
 /// Pairs each address with its user name. Returns nothing if the two lists differ in length.
-fn confirmed_names<'a>(addresses: &'a Text, names: &'a [String]) -> Vec<(&'a str, &'a String)> {
+fn confirmed_names<'a>(addresses: &'a Text, names: &'a [String]) -> impl Iterator<Item = (&'a str, &'a String)> {
     let addresses = addresses.text().split_whitespace();
-    if addresses.clone().count() == names.len() { addresses.zip(names).collect() } else { Vec::new() }
+    let names = if addresses.clone().count() == names.len() { names } else { &[] };
+    addresses.zip(names)
 }
 
 /// Shows the invitation form again, so that the admin can confirm the user names in `proposals`. User names that the
@@ -101,37 +124,21 @@ fn ask_to_confirm(invitees: Vec<Invitee>, proposals: Vec<(EmailAddress, UserName
     reply.with_query(&format!("{CONFIRM}=1"))
 }
 
-fn describe(invitation: Invitation) -> String {
-    let address = invitation.address.address;
-    let sent = if site().demo {
-        t!("admin-invited", "demo", address = address)
-    } else if holds_emails() {
-        t!("admin-invited", "held", address = address)
-    } else {
-        t!("admin-invited", address = address)
+/// Says what the invitations have done. One person is named, and several are counted.
+fn describe(invitees: &[Invitee], report: &InvitationReport) -> String {
+    let mut lines = match invitees {
+        [only] => [vec![invitation_result(&only.address.to_string())], report.details(IMPORT_SUMMARY_LIMIT)].concat(),
+        _ => vec![describe_report(report)],
     };
-    let mut lines = vec![sent];
-    if let Some(at) = last_moment(invitation.ends_at.as_deref()) {
-        lines.push(t!("console-end-date", "invited", day = i18n::time::day(at)));
-    }
-    lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
+    let ends_at = invitees.first().and_then(|it| it.ends_at).filter(|_| report.invited > 0).map(Timestamp::rfc3339);
+    lines
+        .extend(last_moment(ends_at.as_deref()).map(|at| t!("console-end-date", "invited", day = i18n::time::day(at))));
     lines.join("\n")
 }
 
-async fn summarize(_: SignedIn, form: Invite) -> UiResult<ActionSummary> {
-    // The label states the number of people, because the summary shortens a long list of addresses.
-    let count = InviteeFields::count_people(form.address.text());
-    let confirmed = confirmed_names(&form.named_addresses, &form.user_names);
-    let names: Vec<String> = confirmed.iter().map(|(address, name)| format!("{name} ({address})")).collect();
-
-    Ok(ActionSummary::new(t_count!("console-import", "send", count = count))
-        .detail(t!("console-email-address"), form.address.text())
-        .detail(t!("console-name"), form.name.text())
-        .detail(t!("account-user-name"), form.username.text())
-        .detail(t!("account-user-name"), names.join(", "))
-        .detail(t!("console-end-date"), form.end_date.text())
-        .detail(t!("console-groups"), form.groups.join(", "))
-        .detail(t!("console-invite-note"), form.note.text()))
+async fn summarize(admin: Management, form: Invite) -> UiResult<ActionSummary> {
+    let preview = admin.invitations().preview_list(read_form(&admin, &form)?).await?;
+    Ok(summarize_preview(&preview).detail(t!("console-invite-note"), form.note.text()))
 }
 
 /// Renders the form. `invited` is the address of somebody whose invitation is being changed.

@@ -124,6 +124,7 @@ fn entries() -> Vec<BulkEntry> {
             is_invited: false,
         },
         address: address(&name.to_lowercase()).address,
+        has_role: false,
         skip,
     };
     vec![entry(1, "Ada", None), entry(2, "Bruno", Some(Skip::HasRole))]
@@ -135,6 +136,7 @@ fn confirmation(frame: Frame) -> AnyView {
         group: None,
         groups: groups(),
         preview: BulkPreview { entries: entries(), remaining: 50, next: Some("cursor".to_owned()) },
+        losses: postern_admin::Losses::default(),
         keys: Vec::new(),
         query: "action=add-group&all=yes".to_owned(),
     };
@@ -174,7 +176,7 @@ fn preview() -> ImportPreview {
         earlier_groups: Vec::new(),
         is_repetition: false,
         is_new: false,
-        has_chosen_user_name: true,
+        has_final_user_name: true,
     }];
     ImportPreview { people, report, digest: String::new() }
 }

@@ -52,7 +52,11 @@ impl Preselection {
 pub fn actions(frame: &Frame, people: &[ListedPerson], selected: &Preselection) -> Vec<AccountAction> {
     let mut accounts = people.iter().map(|person| &person.account).chain(selected.people());
     let has_joiners = accounts.any(|account| account.directory.is_some() || account.has_unsent_invitation);
-    let is_useful = |action: &AccountAction| *action != AccountAction::SendInvitation || has_joiners;
+    let is_useful = |action: &AccountAction| match action {
+        AccountAction::SendInvitation => has_joiners,
+        AccountAction::Remind => !holds_emails(),
+        _ => true,
+    };
     AccountAction::BULK.into_iter().filter(|action| frame.has(action.permission())).filter(is_useful).collect()
 }
 

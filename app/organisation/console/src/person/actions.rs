@@ -14,12 +14,11 @@ use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_management::Skip;
 use postern_web::ui::activity::device_heading;
-use postern_web::ui::prelude::Kind;
+use postern_web::ui::prelude::{Kind, holds_emails};
 
-use super::consequences::{
-    Question, address_confirmation, factor_removal, list, lost_applications, lost_groups, open_sessions, unlinking,
-};
+use super::consequences::{Question, address_confirmation, describe_losses, factor_removal, list, unlinking};
 use super::context::{PersonContext, factor_name};
+use crate::email::invitation_result;
 
 /// The actions at the end of the menu on a person's page.
 pub const MENU: [AccountAction; 5] = [OpenEnrolment, ResetFactors, Disable, Unlink, Delete];
@@ -91,6 +90,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
                     )
                 })
         }
+        Remind | RemindPasskey if holds_emails() => false,
         Remind => best_method == Some(&SignInMethod::EmailCode),
         RemindPasskey => best_method == Some(&SignInMethod::SecondFactor) && !context.has_key(),
         OpenEnrolment => {
@@ -126,6 +126,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
     let tokens = account.admin_tokens.len();
     let tokens = (tokens > 0).then(|| t!("console-person-loses-admin-tokens", count = tokens));
     let issued = account.role.map(|_| t!("console-person-loses-issued"));
+    let losses: Vec<_> = describe_losses(action, &context.person.losses, 1).into_iter().map(Some).collect();
 
     let (title, warning, consequences) = match action {
         RemoveFactor => return Some(factor_removal(context, context.factor(item)?)),
@@ -164,7 +165,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
         RevokeInvitation => (
             t!("console-person-revoke-invitation", "question", name = name),
             None,
-            vec![Some(t!("console-person-revoke-invitation", "text")), lost_groups(context)],
+            [vec![Some(t!("console-person-revoke-invitation", "text"))], losses].concat(),
         ),
         RevokeRole => (
             t!("console-person-revoke-role", "question", name = name),
@@ -178,8 +179,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
                 LifecycleState::Active => t!("console-person-disable", "text"),
             };
             let kept = Some(t!("console-person-disable", "kept"));
-            let consequences =
-                vec![Some(access), lost_applications(context), open_sessions(context), tokens, issued, kept];
+            let consequences = [vec![Some(access)], losses, vec![tokens, issued, kept]].concat();
             (t!("console-person-disable", "question", name = name), own, consequences)
         }
         Enable => {
@@ -194,13 +194,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
         Delete => (
             t!("console-person-delete", "question", name = name),
             Some(t!("console-person-delete", "warning")),
-            vec![
-                own,
-                Some(t!("console-person-delete", "text")),
-                lost_applications(context),
-                open_sessions(context),
-                issued,
-            ],
+            [vec![own, Some(t!("console-person-delete", "text"))], losses, vec![issued]].concat(),
         ),
         _ => return None,
     };
@@ -218,10 +212,8 @@ pub fn report(action: AccountAction, account: &AccountView, item: &str) -> Strin
         Unlock => t!("console-person-unlock", "done", name = name),
         Remind | RemindPasskey => t!("console-person-remind", "done", address = address),
         OpenEnrolment => t!("console-person-open-enrolment", "done", name = name),
-        SendInvitation => t!("console-person-send", "done", address = address),
-        ResendInvitation | InviteAgain => {
-            t!("console-person-resend", "done", address = address)
-        }
+        SendInvitation | InviteAgain => invitation_result(address),
+        ResendInvitation => format!("{} {}", invitation_result(address), t!("console-person-resend", "done")),
         RevokeInvitation => t!("console-person-revoke-invitation", "done", name = name),
         RemoveFactor => t!("console-person-remove-factor", "done", name = name, method = method),
         ResetFactors => t!("console-person-reset-factors", "done", name = name),
@@ -263,6 +255,14 @@ pub struct BulkTexts {
 /// empty if the admin has not chosen it yet.
 pub fn bulk_texts(action: AccountAction, group: &str, count: usize) -> BulkTexts {
     let invitation_days = INVITATION_LIFETIME.as_secs() / 86_400;
+    let invited = || {
+        let (summary, result) = if holds_emails() {
+            (t!("console-invitations-held"), t!("console-bulk-resend", "held"))
+        } else {
+            (t!("console-bulk-resend", "summary", count = count), t!("console-bulk-resend", "result"))
+        };
+        BulkTexts { summary, result, ..BulkTexts::default() }
+    };
 
     match action {
         AddGroup => BulkTexts {
@@ -286,14 +286,12 @@ pub fn bulk_texts(action: AccountAction, group: &str, count: usize) -> BulkTexts
         SendInvitation => BulkTexts {
             question: t!("console-bulk-send", "question", count = count),
             consequence: t!("console-bulk-send", "text", days = invitation_days),
-            summary: t!("console-bulk-resend", "summary", count = count),
-            result: t!("console-bulk-resend", "result"),
+            ..invited()
         },
         ResendInvitation => BulkTexts {
             question: t!("console-bulk-resend", "question", count = count),
             consequence: t!("console-bulk-resend", "text", days = invitation_days),
-            summary: t!("console-bulk-resend", "summary", count = count),
-            result: t!("console-bulk-resend", "result"),
+            ..invited()
         },
         RevokeInvitation => BulkTexts {
             question: t!("console-bulk-revoke", "question", count = count),
@@ -338,6 +336,8 @@ pub fn skip_reason(skip: &Skip) -> String {
         Skip::OwnAccount => t!("console-bulk-skipped", "own-account"),
         Skip::HasRole => t!("console-bulk-skipped", "has-role"),
         Skip::Refused(refusal) => refusal.message(),
+        Skip::Interrupted => t!("console-bulk-skipped", "interrupted"),
+        Skip::NotReached => t!("console-bulk-skipped", "not-reached"),
     }
 }
 

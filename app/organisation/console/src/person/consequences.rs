@@ -1,6 +1,7 @@
 //! Describes what a change would do to a person, for its confirmation page.
 
-use postern_admin::{DisabledBy, FactorView};
+use itertools::Itertools as _;
+use postern_admin::{AccountAction, DisabledBy, FactorView, Losses};
 use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::AnyView;
 
@@ -91,20 +92,27 @@ pub fn lost_vaults<'a>(factors: impl IntoIterator<Item = &'a FactorView>) -> Vec
     passkeys.map(|passkey| warning_banner(t!("console-person-opens-vault", method = factor_name(passkey)))).collect()
 }
 
-pub fn lost_applications(context: &PersonContext) -> Option<String> {
-    let allowed = context.person.applications.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
-    let names: Vec<_> = allowed.map(|application| application.name.clone()).collect();
-    (!names.is_empty()).then(|| t!("console-person-loses-applications", names = list(names)))
-}
-
-pub fn open_sessions(context: &PersonContext) -> Option<String> {
-    let names = &context.person.applications_without_logout;
-    (!names.is_empty()).then(|| t!("console-person-stays-signed-in", names = names_in_sentence(names, names.len())))
-}
-
-pub fn lost_groups(context: &PersonContext) -> Option<String> {
-    let groups: Vec<_> = context.account().admin_groups().map(ToString::to_string).collect();
-    (!groups.is_empty()).then(|| t!("console-person-loses-groups", names = list(groups)))
+/// Says what `action` takes away from this many `people`. The pages for one person and for several both use it.
+pub fn describe_losses(action: AccountAction, losses: &Losses, people: usize) -> Vec<String> {
+    let Losses { applications, applications_without_logout, groups } = losses;
+    let mut sentences = Vec::new();
+    if matches!(action, AccountAction::Disable | AccountAction::Delete) {
+        if !applications.is_empty() {
+            sentences.push(t!(
+                "console-person-loses-applications",
+                names = list(applications.clone()),
+                people = people
+            ));
+        }
+        if !applications_without_logout.is_empty() {
+            let names = applications_without_logout.iter().join(", ");
+            sentences.push(t!("console-person-stays-signed-in", names = names, people = people));
+        }
+    }
+    if action == AccountAction::RevokeInvitation && !groups.is_empty() {
+        sentences.push(t!("console-person-loses-groups", names = list(groups.clone()), people = people));
+    }
+    sentences
 }
 
 pub fn list(names: impl IntoIterator<Item = String>) -> String {

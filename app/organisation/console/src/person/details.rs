@@ -27,7 +27,10 @@ pub fn view(context: &PersonContext) -> Subpage {
     } else {
         context.form(SetDetails::PATH, t!("console-save"), (name, address))
     };
-    context.subpage(t!("console-person-edit"), content)
+    let own_address = context.person.is_own_account.then(|| {
+        hint_line(t!("console-person-set-address", "own", address = context.account().address.ascii_address.as_str()))
+    });
+    context.subpage(t!("console-person-edit"), (content, own_address).into_any())
 }
 
 fn synced_name(context: &PersonContext) -> AnyView {

@@ -13,7 +13,7 @@ mod activity;
 mod applications;
 mod change;
 mod confirm;
-mod consequences;
+pub mod consequences;
 mod context;
 mod details;
 mod devices;

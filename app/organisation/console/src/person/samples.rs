@@ -1,8 +1,8 @@
 //! The pages about a person, with fixture data.
 
 use postern_admin::{
-    AccountAction, AccountView, AdminTokenView, DisabledBy, FactorView, Findings, IssuedRecoveryLink, Person, Reason,
-    SignInMethod,
+    AccountAction, AccountView, AdminTokenView, DisabledBy, FactorView, Findings, IssuedRecoveryLink, Losses, Person,
+    Reason, SignInMethod,
 };
 use postern_applications::{AccessVerdict, ApplicationAccess};
 use postern_applications::{LinkStatus, LinkView};
@@ -168,7 +168,11 @@ fn bruno() -> Person {
             application("Payroll", 3, AccessVerdict::LevelTooLow { level: 3, reachable: 2 }),
             application("Wiki", 2, AccessVerdict::Allowed { level: 2 }),
         ],
-        applications_without_logout: vec!["Wiki".into()],
+        losses: Losses {
+            applications: ["Wiki".into()].into(),
+            applications_without_logout: ["Wiki".into()].into(),
+            groups: ["staff".into()].into(),
+        },
         devices: vec![device],
         activity: vec![
             Event::new(at(), EventKind::WrongAnswers, totp::KIND, EventSource::Network("192.0.2.7".into())),

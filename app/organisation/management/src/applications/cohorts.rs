@@ -20,6 +20,7 @@ use rustc_hash::FxHashMap;
 struct CohortKey {
     is_invited: bool,
     level: u8,
+    has_authenticator: bool,
     /// The indices of the rules' member lists that name the person or one of their groups, sorted.
     named_in: Vec<usize>,
     /// The index in `MemberIndex::domains` of the person's email domain. It is kept apart from `named_in`, because a
@@ -61,6 +62,7 @@ impl<'a> MemberIndex<'a> {
     fn classify(&self, id: UserId, address: &str, row: &PersonRow, key: &mut CohortKey) {
         key.is_invited = row.standing.state == LifecycleState::Invited;
         key.level = row.standing.strongest.number();
+        key.has_authenticator = row.has_authenticator;
         key.domain = self.domains.iter().position(|domain| domain.matches(address));
 
         let by_group = row.groups.iter().filter_map(|group| self.groups.get(group));

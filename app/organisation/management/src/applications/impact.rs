@@ -119,7 +119,7 @@ impl ApplicationService {
         let differences = differences(&before, &after.with_upcoming_level());
         let weaker_paths = weaker_paths(&before, &after.with_upcoming_level());
 
-        let impact = self.impact_of(&differences, &immediate, groups).await?;
+        let impact = self.impact_of(after, &differences, &immediate, groups).await?;
         Ok(Impact { weaker_paths, removed_redirect_uris: after.redirect_uris_removed_since(&before), ..impact })
     }
 
@@ -138,7 +138,7 @@ impl ApplicationService {
             .map(|rule| Difference { urls: Vec::new(), before: vec![Requirement::NOBODY], after: vec![rule] })
             .collect();
 
-        let people = self.impact_of(&differences, &[], groups).await?.need_factor;
+        let people = self.impact_of(application, &differences, &[], groups).await?.need_factor;
         Ok((people.total > 0).then_some(people))
     }
 
@@ -146,6 +146,7 @@ impl ApplicationService {
     /// effect.
     async fn impact_of(
         &self,
+        application: &Application,
         differences: &[Difference],
         immediate: &[Difference],
         groups: &Groups,
@@ -169,9 +170,12 @@ impl ApplicationService {
 
         let add = |id, row: &PersonRow| {
             let is_invited = row.standing.state == LifecycleState::Invited;
-            let effect = cohorts.evaluate(id, row, |principal| Effect {
-                gained: impact.add_relaxations(principal, &all, now),
-                ..impact.add_restrictions(principal, is_invited, differences, now)
+            let effect = cohorts.evaluate(id, row, |principal| {
+                let principal = &principal.as_seen_by(application);
+                Effect {
+                    gained: impact.add_relaxations(principal, &all, now),
+                    ..impact.add_restrictions(principal, is_invited, differences, now)
+                }
             });
             let Some(effect) = effect else { return };
 

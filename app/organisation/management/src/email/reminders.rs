@@ -38,6 +38,7 @@ impl EmailService {
     ///
     /// # Errors
     /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
+    /// Also fails if the portal sends no emails.
     pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), AdminRefusal> {
         if user.is_disabled_or_ended(self.shared.backend.now()) {
             return Err(Refusal::AccountDisabled.into());
@@ -50,6 +51,9 @@ impl EmailService {
         }
         if self.shared.policy.has_missed_enrolment(user, self.shared.backend.now()) {
             return Err(AdminRefusal::EnrolmentMissed);
+        }
+        if self.shared.backend.settings.holds_emails {
+            return Err(AdminRefusal::EmailsHeld);
         }
         Ok(())
     }

@@ -23,6 +23,9 @@ use postern_admin::{AdminRefusal, Result};
 /// The rate limit on the test emails of one admin.
 const TEST_EMAILS: Window = Window::new(10, Duration::from_mins(10));
 
+/// How many bytes of the mail server's reply the audit log keeps.
+const MAX_AUDITED_REPLY: usize = 200;
+
 /// The mail server's status as recorded in the store, and therefore shared by all instances.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MailStatus {
@@ -77,7 +80,7 @@ impl EmailService {
         let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
         let to = stored_spelling.as_ref().unwrap_or(to);
         let subject = found.as_ref().and_then(|found| AuditSubject::new(found.id, &found.user));
-        self.commit_event(AuditEvent { subject, ..self.admin.event(Action::TestEmailSent).address(to) }).await?;
+        self.admin.transact(async |tx| self.admin.authorise_again(tx).await).await?;
 
         let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
         let email = i18n::with_language(language, || {
@@ -88,21 +91,22 @@ impl EmailService {
         let email = Email { requested_by, session_expires_at, expires_at: now, ..email };
         let id = HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>());
         let result = mailer.deliver(&email, &id).await;
+        let event = match &result {
+            Ok(()) => self.admin.event(Action::TestEmailSent),
+            Err(error) => {
+                let reply = error.reason();
+                self.admin.event(Action::TestEmailFailed).detail(&reply[..reply.floor_char_boundary(MAX_AUDITED_REPLY)])
+            }
+        };
         // Ignore a failure to record the delivery, so that the admin still sees the result of the test.
+        metrics::best_effort(
+            "audit event",
+            self.shared.audit.record(AuditEvent { subject, ..event.address(to) }).await,
+        );
         metrics::best_effort("last email", self.shared.editor.record_delivery(&email, result.as_ref().copied()).await);
         result.map_err(|error| AdminRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
         metrics::best_effort("passed test email", self.record_passed_test(now).await);
         Ok(())
-    }
-
-    async fn commit_event(&self, event: AuditEvent) -> Result<()> {
-        self.admin
-            .transact(async |tx| {
-                self.admin.authorise_again(tx).await?;
-                self.shared.audit.stage(tx, event.clone())?;
-                Ok(())
-            })
-            .await
     }
 
     async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {

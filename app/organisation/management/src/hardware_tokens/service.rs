@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::factor::hotp;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
-use postern_core::model::{AssignedToken, Network, Secret, UserId};
+use postern_core::model::{AssignedToken, FactorKind, Network, Refusal, Secret, User, UserId};
 use postern_core::port::{WorkOrder, WorkPriority};
+use postern_core::rules::limits::MAX_APPS;
 use postern_identity::accounts;
 use postern_identity::audit::Action;
 use postern_identity::email::AccountChange;
@@ -23,7 +25,7 @@ use postern_admin::AccountRef;
 use postern_admin::Admin;
 use postern_admin::Dependencies;
 use postern_admin::targets::{Change, Targets, account_mut};
-use postern_admin::{AdminRefusal, Result};
+use postern_admin::{AdminRefusal, Interruption, Result};
 
 /// The number of tokens on a page.
 const PAGE_SIZE: usize = 100;
@@ -103,6 +105,7 @@ impl HardwareTokenService {
     /// # Errors
     ///
     /// Fails with `InvalidFile` if a serial number or a seed belongs to another token, or a token cannot be corrected.
+    /// Fails with `Interrupted` if only some of the tokens were stored.
     pub async fn add_tokens(
         &self,
         SeedFile { tokens, skipped, ignored_columns }: SeedFile,
@@ -142,8 +145,11 @@ impl HardwareTokenService {
             return Err(AdminRefusal::invalid_file(problems).into());
         }
 
+        let serials: Vec<_> = new_tokens.iter().map(|token| token.serial.clone()).collect();
         for token in new_tokens {
-            self.add_token(token).await?;
+            self.add_token(token)
+                .await
+                .map_err(|error| Interruption::error_at(report.imported, &serials, error.into()))?;
             report.imported += 1;
         }
         Ok(report)
@@ -175,7 +181,8 @@ impl HardwareTokenService {
     /// # Errors
     ///
     /// Fails with `NoHardwareToken` if there is no such token. Also fails if the account is not found, or the admin may
-    /// not change that account or the previous holder's.
+    /// not change that account or the previous holder's. A token that its owner could not confirm is refused with
+    /// `NoRoomForToken` or [`Refusal::AccountDisabled`].
     pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
         self.admin.require(SupportAccounts)?;
         let target = match account {
@@ -227,7 +234,7 @@ impl HardwareTokenService {
                     self.take_token_from(tx, previous, serial).await?;
                 }
                 if let Some(target) = target {
-                    self.give_token_to(tx, target, serial).await?;
+                    self.give_token_to(tx, target, &record).await?;
                 }
 
                 // Read again, because taking the token back has updated its state.
@@ -252,12 +259,21 @@ impl HardwareTokenService {
         self.targets.save(tx, edit, Change { event, notification }).await
     }
 
-    async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
+    async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, token: &InventoryRecord) -> Result<()> {
+        let serial = token.serial.as_str();
         let mut edit = self.targets.edit(tx, id).await?;
+        if edit.user.is_disabled_or_ended(tx.now) {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        let has_room = has_room_for(tx, &edit.user, &token.state.kind()).await?;
+
         let tokens = &mut account_mut(&mut edit.user)?.organisation.hardware_tokens;
         if tokens.iter().all(|token| token.serial != serial) {
             if tokens.len() >= MAX_ASSIGNED {
                 return Err(AdminRefusal::TooManyHardwareTokens.into());
+            }
+            if !has_room {
+                return Err(AdminRefusal::NoRoomForToken.into());
             }
             let factor = self.shared.backend.entropy.id();
             tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state: Secret::new(Vec::new()) });
@@ -355,6 +371,16 @@ async fn assignee(tx: &mut Transaction<'_>, token: &InventoryRecord) -> Result<O
     let Some(id) = token.user else { return Ok(None) };
     let user = tx.get(&accounts::tables::user(id)).await?.unwrap_or_default();
     Ok(assigned_serials(&user).contains(&token.serial).then_some(id))
+}
+
+/// Returns whether the account could use another factor of this kind, after confirming the tokens that it already has.
+async fn has_room_for(tx: &mut Transaction<'_>, user: &User, kind: &FactorKind) -> Result<bool, InternalError> {
+    let mut count = user.all_factors().filter(|factor| factor.kind == *kind && factor.confirmed_at.is_some()).count();
+    let waiting: Vec<_> = HardwareTokens::unconfirmed(user).map(|token| tables::token(&token.serial)).collect();
+    for key in waiting {
+        count += usize::from(tx.get(&key).await?.is_some_and(|token| token.state.kind() == *kind));
+    }
+    Ok(count < if *kind == hotp::KIND { 1 } else { MAX_APPS })
 }
 
 /// Returns whether an import may correct the seed or the settings of a token.

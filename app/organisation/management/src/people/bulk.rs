@@ -5,6 +5,7 @@ use std::collections::HashMap;
 
 use itertools::Itertools;
 use postern_core::engine::InternalError;
+use postern_core::metrics::best_effort;
 use postern_core::model::Permission::{ManageAccounts, ManageRoles, ReadAccounts};
 use postern_core::model::{Group, GroupName, Permission, User, UserId};
 use postern_identity::accounts::{FoundAccount, address_of};
@@ -40,6 +41,7 @@ pub struct BulkEntry {
     pub person: NamedPerson,
     /// The address with its domain in Punycode. Empty for a deleted account.
     pub address: String,
+    pub has_role: bool,
     /// Why the action skips this person, or `None` if it applies to them.
     pub skip: Option<Skip>,
 }
@@ -51,6 +53,7 @@ impl BulkEntry {
         Self {
             person: found.and_then(NamedPerson::of).unwrap_or_else(deleted),
             address: address.map(|address| address.to_punycode()).unwrap_or_default(),
+            has_role: found.is_some_and(|found| found.user.role().is_some()),
             skip,
         }
     }
@@ -75,15 +78,19 @@ impl PeopleService {
     ///
     /// # Errors
     ///
-    /// Fails if the admin lacks the action's permission or needs a step-up, if the group does not exist, or if the
-    /// action or the selection is invalid.
+    /// Fails if the admin lacks the action's permission, if the group does not exist, or if the action or the selection
+    /// is invalid.
     pub async fn preview_bulk_action(
         &self,
         action: AccountAction,
         group: Option<&GroupName>,
         selection: Selection,
     ) -> Result<BulkPreview> {
-        self.require_bulk_action(action)?;
+        // A preview changes nothing, and the page that asks for the passkey shows it, so it needs no step-up itself.
+        match self.require_bulk_action(action) {
+            Err(refusal) if !refusal.is_step_up() => return Err(refusal.into()),
+            _ => {}
+        }
         let group = self.existing_group(group).await?;
 
         let mut preview = BulkPreview::default();
@@ -114,8 +121,9 @@ impl PeopleService {
     ///
     /// # Errors
     ///
-    /// Fails in the same cases as [`Self::preview_bulk_action`], or if the action needs a group and none is given. An
-    /// outage of the store stops the action, but the people who were already changed stay changed.
+    /// Fails in the same cases as [`Self::preview_bulk_action`], if the admin needs a step-up, or if the action needs
+    /// a group and none is given. An outage after the first person is no error: it stops the action, and the results
+    /// say how far it got.
     pub async fn apply_bulk_action(
         &self,
         action: AccountAction,
@@ -144,28 +152,21 @@ impl PeopleService {
         self.admin.require_assertion_if_needed()?;
 
         let mut results = BulkResults::new();
-        for id in ids {
+        for &id in &ids {
             let skip = match self.apply_to_person(action, group.as_ref(), accounts.get(&id)).await {
                 Ok(skip) => skip,
                 Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Some(Skip::Refused(refusal)),
-                Err(error) => return Err(error),
+                Err(error) if results.is_empty() => return Err(error),
+                Err(error) => {
+                    let is_refused = best_effort("rest of a list", error.into_refusal()).is_some();
+                    results.push((id, Some(if is_refused { Skip::NotReached } else { Skip::Interrupted })));
+                    break;
+                }
             };
             results.push((id, skip));
         }
+        results.extend(ids[results.len()..].iter().map(|id| (*id, Some(Skip::NotReached))));
         Ok(results)
-    }
-
-    /// Returns the addresses of the chosen people, beginning with those who have a role.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the admin may not read accounts, or the selection is too large.
-    pub async fn addresses_of(&self, people: &[UserId]) -> Result<Vec<String>> {
-        self.admin.require(ReadAccounts)?;
-
-        let mut accounts = self.shared.repository.load_accounts(&distinct(people)?).await?;
-        accounts.sort_by_key(|found| found.user.role().is_none());
-        Ok(accounts.iter().map(|found| BulkEntry::new(found.id, Some(found), None).address).collect())
     }
 
     /// Adds the people's names to the results of an action.

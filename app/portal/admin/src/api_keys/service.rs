@@ -155,16 +155,23 @@ impl ApiKeyService {
     }
 
     /// Allows a key to send up to `per_day` email codes a day in the name of `service`. A limit of 0 withdraws the
-    /// permission. With `returns_codes`, the service may also fetch the codes and deliver them itself.
+    /// permission. `returns_codes` says whether the service may also fetch the codes and deliver them itself, and
+    /// `None` leaves that as it is. Returns the permission that the key now has.
     ///
     /// # Errors
     ///
     /// `EmailPermission`, `NoApiKey`, `ApiKeyEnded` or `ApiKeyRotating`. Also fails if the admin may not manage
     /// applications.
-    pub async fn allow_email(&self, handle: &str, service: &str, per_day: u32, returns_codes: bool) -> Result<()> {
+    pub async fn allow_email(
+        &self,
+        handle: &str,
+        service: &str,
+        per_day: u32,
+        returns_codes: impl Into<Option<bool>>,
+    ) -> Result<Option<EmailPermission>> {
         self.admin.require(ManageApplications)?;
-        let permission =
-            EmailPermission::new(service, per_day, returns_codes).map_err(AdminRefusal::EmailPermission)?;
+        let returns_codes = returns_codes.into();
+        let requested = EmailPermission::new(service, per_day, false).map_err(AdminRefusal::EmailPermission)?;
 
         self.admin
             .transact(async |tx| {
@@ -174,8 +181,11 @@ impl ApiKeyService {
                 if api_key.rotated.is_some() {
                     return Err(AdminRefusal::ApiKeyRotating.into());
                 }
+                let returned_codes = api_key.email_permission.as_ref().is_some_and(|it| it.returns_codes);
+                let returns_codes = returns_codes.unwrap_or(returned_codes);
+                let permission = requested.clone().map(|it| EmailPermission { returns_codes, ..it });
                 if api_key.email_permission == permission {
-                    return tx.rollback_with(());
+                    return tx.rollback_with(permission);
                 }
 
                 let old = api_key.email_permission.as_ref();
@@ -191,7 +201,7 @@ impl ApiKeyService {
 
                 api_key.set_email_permission(permission.clone());
                 self.save(tx, &api_key, event).await?;
-                Ok(())
+                Ok(permission)
             })
             .await
     }

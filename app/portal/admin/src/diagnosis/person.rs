@@ -1,12 +1,14 @@
 //! Gathers what the console shows about one person.
 
+use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use postern_applications::ApplicationAccess;
 use postern_core::assurance;
 use postern_core::model::Permission::{self, ReadAccounts};
-use postern_core::model::{Event, EventKind, EventSource, Network};
+use postern_core::model::{Event, EventKind, EventSource, Network, UserId};
 use postern_identity::Device;
+use postern_identity::accounts::FoundAccount;
 use postern_identity::admission::inviter_name;
 
 use super::service::{Circumstances, DiagnosisService, Findings};
@@ -24,8 +26,8 @@ pub struct Person {
     pub sign_in: Findings,
     /// All applications, ordered by name.
     pub applications: Vec<ApplicationAccess>,
-    /// The names of the applications that the person has signed in to and that do not accept back-channel logouts.
-    pub applications_without_logout: Vec<String>,
+    /// What the person would lose with their account or their invitation.
+    pub losses: Losses,
     /// The devices on which the person is signed in, most recently used first.
     pub devices: Vec<Device>,
     /// The person's own activity log, newest first.
@@ -46,8 +48,53 @@ pub struct Person {
     pub is_own_account: bool,
 }
 
+/// What one or several people lose if their accounts are disabled or their invitations are revoked.
+#[derive(Clone, Debug, Default)]
+pub struct Losses {
+    /// The names of the applications that any of them can open.
+    pub applications: BTreeSet<String>,
+    /// The names of the applications that any of them has signed in to and that do not accept back-channel logouts.
+    pub applications_without_logout: BTreeSet<String>,
+    /// The names of the groups that administrators have put any of them into.
+    pub groups: BTreeSet<String>,
+}
+
 impl DiagnosisService {
-    /// Returns [the applications](Person::applications_without_logout) that the person has signed in to and that do not
+    /// Returns what these people would lose.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the admin may not read accounts.
+    pub async fn losses(&self, people: &[UserId]) -> Result<Losses> {
+        self.admin.require(ReadAccounts)?;
+        self.losses_of(&self.shared.repository.load_accounts(people).await?).await
+    }
+
+    async fn losses_of(&self, accounts: &[FoundAccount]) -> Result<Losses> {
+        let catalog = self.shared.registry.current().await?;
+        let mut losses = Losses::default();
+        for found in accounts {
+            let open_sessions = self.shared.grants.applications_without_logout(found.id, &found.user).await?;
+            losses.applications_without_logout.extend(open_sessions);
+
+            // A damaged address or group must not keep an admin from disabling somebody.
+            let Some((account, principal)) =
+                found.user.account.as_ref().zip(self.targets.principal(found, &catalog).ok())
+            else {
+                continue;
+            };
+            let access = catalog.explain_applications(&principal, self.shared.backend.now()).into_iter();
+            let allowed = access.filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
+            losses.applications.extend(allowed.map(|application| application.name));
+
+            let given =
+                account.organisation.groups.iter().filter(|id| !account.organisation.has_group_from_directory(**id));
+            losses.groups.extend(given.filter_map(|id| catalog.groups().name(*id)).map(ToString::to_string));
+        }
+        Ok(losses)
+    }
+
+    /// Returns [the applications](Losses::applications_without_logout) that the person has signed in to and that do not
     /// accept back-channel logouts. Postern cannot end the person's sessions in those applications.
     ///
     /// # Errors
@@ -87,7 +134,7 @@ impl DiagnosisService {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
             applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
-            applications_without_logout: self.shared.grants.applications_without_logout(found.id, user).await?,
+            losses: self.losses_of(std::slice::from_ref(&found)).await?,
             devices,
             activity,
             token_factors: tokens.map(|token| token.factor.to_string()).collect(),

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use postern_applications::Groups;
-use postern_core::model::Permission::SupportAccounts;
-use postern_core::model::{EmailAddress, GroupName, Language, Refusal, Timestamp};
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_core::model::{EmailAddress, GroupName, Language, Refusal, Timestamp, UserName};
+use postern_identity::accounts::user_names;
 use postern_identity::admission::Invitee;
 use postern_identity::import::FileProblem;
 use serde_json::json;
@@ -16,16 +17,30 @@ use super::service::{EarlierGroups, InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::digest::plan_digest;
 use crate::error::{AdminError, AdminRefusal, Result};
+use crate::import_report::Interruption;
 use crate::limits::MAX_GROUPS;
 
 /// The invitations that an import will send, after its file or pasted list has been validated.
 struct ImportPlan {
     /// The people to invite, each with the result of their dry run.
     trials: Vec<(Invitee, PlannedInvitation)>,
+    /// The people who are left alone, because they already have the same invitation.
+    repetitions: Vec<(Invitee, PlannedInvitation)>,
     /// The report so far, which lists the people who will not be invited.
     report: InvitationReport,
     digest: String,
     earlier_groups: EarlierGroups,
+}
+
+impl ImportPlan {
+    fn into_preview(self) -> ImportPreview {
+        let Self { trials, mut report, digest, .. } = self;
+        let people: Vec<_> = trials.into_iter().map(|(_, planned)| planned).collect();
+        for planned in &people {
+            report.add(&planned.invitation, &planned.earlier_groups);
+        }
+        ImportPreview { people, report, digest }
+    }
 }
 
 /// A preview of an import: the invitations that it would send, and its report.
@@ -48,7 +63,7 @@ impl InvitationService {
     ///
     /// # Errors
     ///
-    /// Fails with `InvalidFile`, which lists the invalid rows.
+    /// Fails with `InvalidFile`, which lists the invalid rows, or with `Interrupted`, which says who was invited.
     pub async fn import(
         &self,
         csv: &str,
@@ -82,23 +97,22 @@ impl InvitationService {
     }
 
     /// Invites a list of people like [`Self::import`]. Somebody who was invited before keeps their groups, unless the
-    /// list gives them groups.
+    /// list gives them groups. The only person in a list is never skipped, but invited or refused as by
+    /// [`Self::invite`].
     ///
     /// # Errors
     ///
-    /// `InvalidFile` with the people who cannot be invited.
+    /// `InvalidFile` with the people who cannot be invited, or `Interrupted`.
     pub async fn invite_all(&self, invitees: Vec<Invitee>) -> Result<InvitationReport> {
-        self.admin.require(SupportAccounts)?;
-        let rows = invitees.into_iter().map(|invitee| (invitee.address.to_string(), invitee)).collect();
-
-        let plan = self.try_rows(rows, InvitationReport::default(), EarlierGroups::KeepUnlessGiven).await?;
-        self.commit_import(plan).await
+        self.commit_import(self.try_list(invitees).await?).await
     }
 
     async fn commit_import(&self, plan: ImportPlan) -> Result<InvitationReport> {
         let ImportPlan { trials, mut report, earlier_groups, .. } = plan;
-        for (invitee, _) in trials {
-            let staged = self.commit_invitation(&invitee, earlier_groups).await?;
+        let addresses: Vec<_> = trials.iter().map(|(invitee, _)| invitee.address.to_punycode()).collect();
+        for (index, (invitee, _)) in trials.iter().enumerate() {
+            let staged = self.commit_invitation(invitee, earlier_groups).await;
+            let staged = staged.map_err(|error| Interruption::error_at(index, &addresses, error))?;
             report.add(&staged.invitation, &staged.earlier_groups);
         }
         Ok(report)
@@ -110,14 +124,44 @@ impl InvitationService {
     ///
     /// As [`Self::import`].
     pub async fn preview_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPreview> {
-        let ImportPlan { trials, mut report, digest, .. } =
-            self.for_trial().try_import(csv, groups, language, None).await?;
-        let mut people = Vec::new();
-        for (_, planned) in trials {
-            report.add(&planned.invitation, &planned.earlier_groups);
-            people.push(planned);
+        Ok(self.for_trial().try_import(csv, groups, language, None).await?.into_preview())
+    }
+
+    /// Returns what [`Self::invite_all`] would do, and changes nothing.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::invite_all`].
+    pub async fn preview_list(&self, invitees: Vec<Invitee>) -> Result<ImportPreview> {
+        Ok(self.for_trial().try_list(invitees).await?.into_preview())
+    }
+
+    /// Proposes a user name for each person who would otherwise get a random one, without changing anything.
+    ///
+    /// An administrator must confirm each proposal. Proposals are derived from addresses, so a stranger could otherwise
+    /// choose their user name by choosing their address. The help desk gets no proposals.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::invite_all`].
+    pub async fn propose_user_names(&self, invitees: &[Invitee]) -> Result<Vec<(EmailAddress, UserName)>> {
+        let mut proposals = Vec::new();
+        if !self.admin.has(ManageAccounts) {
+            return Ok(proposals);
         }
-        Ok(ImportPreview { people, report, digest })
+
+        let ImportPlan { trials, repetitions, .. } = self.try_list(invitees.to_vec()).await?;
+        let people = [trials, repetitions].concat();
+        let mut taken: BTreeSet<_> = people.iter().filter_map(|(_, it)| it.invitation.user_name.parse().ok()).collect();
+        for (invitee, PlannedInvitation { invitation, .. }) in people {
+            if invitee.user_name.is_none() && UserName::is_random(&invitation.user_name) {
+                let display_name = invitation.display_name.as_deref();
+                let name = user_names::propose(&self.shared.backend, &invitee.address, display_name, &taken).await?;
+                taken.insert(name.clone());
+                proposals.push((invitee.address, name));
+            }
+        }
+        Ok(proposals)
     }
 
     fn is_external(&self, address: &EmailAddress) -> bool {
@@ -138,6 +182,10 @@ impl InvitationService {
         let InviteeFile { mut rows, skipped, ignored_columns } =
             InviteeFile::read(csv, groups, language, &self.shared.backend.settings.time_zone)
                 .map_err(AdminRefusal::invalid_file)?;
+        let gives_grants = rows.iter().any(|(_, invitee)| invitee.needs_administrator());
+        if gives_grants && groups.is_empty() && !self.admin.has(ManageAccounts) {
+            return Err(self.admin.refuse(AdminRefusal::ForbiddenColumns, ManageAccounts.scope()).into());
+        }
         for (_, invitee) in &mut rows {
             invitee.ends_at = invitee.ends_at.or(ends_at);
         }
@@ -146,8 +194,23 @@ impl InvitationService {
         self.try_rows(rows, report, EarlierGroups::Replace).await
     }
 
+    async fn try_list(&self, invitees: Vec<Invitee>) -> Result<ImportPlan> {
+        self.admin.require(SupportAccounts)?;
+        let (report, earlier_groups) = (InvitationReport::default(), EarlierGroups::KeepUnlessGiven);
+        if let [invitee] = invitees.as_slice() {
+            self.require_for(invitee)?;
+            let planned = self.try_invitation(invitee, earlier_groups, &BTreeSet::new()).await?;
+            return self.plan(vec![(invitee.clone(), planned)], report, earlier_groups).await;
+        }
+        let rows = invitees.into_iter().map(|invitee| (invitee.address.to_string(), invitee)).collect();
+        self.try_rows(rows, report, earlier_groups).await
+    }
+
     /// Does a dry run of each invitation, without changing anything. Each row is a pair of a label, such as its line in
     /// the file, and the person to invite. The label is used in error messages.
+    ///
+    /// A dry run stores nothing that the next one could see, so this keeps track of what the earlier rows would use up:
+    /// addresses, user names and emails.
     async fn try_rows(
         &self,
         rows: Vec<(String, Invitee)>,
@@ -156,29 +219,39 @@ impl InvitationService {
     ) -> Result<ImportPlan> {
         let mut problems = Vec::new();
         let mut trials = Vec::new();
-        let mut first_places = BTreeMap::<String, String>::new();
+        let mut repetitions = Vec::new();
+        let mut taken = BTreeSet::new();
+        // The label of the first row with each address or user name.
+        let mut places = BTreeMap::<String, String>::new();
         let mut emails_per_mailbox = BTreeMap::<String, u32>::new();
 
         for (place, invitee) in rows {
             self.require_for(&invitee)?;
 
             let Invitee { address, user_name, .. } = &invitee;
-            let keys = [Some(address.normalized()), user_name.as_ref().map(ToString::to_string)];
-            if let Some((value, first)) = keys.iter().flatten().find_map(|key| first_places.get_key_value(key)) {
-                let reason = t!("import-listed-before", value = value.as_str(), place = first.as_str());
-                problems.push(FileProblem::new(&place, reason));
+            if let Some((value, first)) = places.get_key_value(&address.normalized()) {
+                problems.push(FileProblem::new(&place, t!("import-listed-before", value = value, place = first)));
                 continue;
             }
-            first_places.extend(keys.into_iter().flatten().map(|key| (key, place.clone())));
+            places.insert(address.normalized(), place.clone());
+            if let Some((name, first)) = user_name.as_ref().and_then(|name| places.get_key_value(name.as_str())) {
+                problems.push(FileProblem::new(&place, t!("import-name-in-list", name = name, place = first)));
+                continue;
+            }
 
-            match self.try_invitation(&invitee, earlier_groups).await {
-                Ok(staged) if staged.is_repetition => report.already_invited += 1,
+            match self.try_invitation(&invitee, earlier_groups, &taken).await {
+                Ok(staged) if staged.is_repetition => {
+                    report.already_invited += 1;
+                    repetitions.push((invitee, staged));
+                }
                 Ok(staged) => {
                     let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
                     if let Some(until) = self.shared.emails.next_invitation_at(address, *planned).await? {
                         problems.push(FileProblem::new(&place, AdminRefusal::TooManyEmails { until }.message()));
                     }
                     *planned += 1;
+                    taken.extend(staged.invitation.user_name.parse::<UserName>());
+                    places.insert(staged.invitation.user_name.clone(), place);
                     trials.push((invitee, staged));
                 }
                 Err(AdminError::Refused(AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AccountDisabled))) => {
@@ -199,7 +272,16 @@ impl InvitationService {
         if !problems.is_empty() {
             return Err(AdminRefusal::invalid_file(problems).into());
         }
+        Ok(ImportPlan { repetitions, ..self.plan(trials, report, earlier_groups).await? })
+    }
 
+    /// Makes the plan for invitations whose dry runs have all succeeded.
+    async fn plan(
+        &self,
+        trials: Vec<(Invitee, PlannedInvitation)>,
+        mut report: InvitationReport,
+        earlier_groups: EarlierGroups,
+    ) -> Result<ImportPlan> {
         let existing = Arc::clone(self.shared.registry.refresh().await?.groups());
         let named = trials.iter().flat_map(|(invitee, _)| &invitee.groups);
         let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
@@ -211,15 +293,16 @@ impl InvitationService {
         report.external_addresses = external.map(|(_, it)| it.invitation.address.ascii_address.clone()).collect();
 
         let digest = import_digest(&trials, &existing);
-        Ok(ImportPlan { trials, report, digest, earlier_groups })
+        Ok(ImportPlan { trials, repetitions: Vec::new(), report, digest, earlier_groups })
     }
 }
 
 /// Returns a hash of the planned invitations. It leaves out what differs from one dry run to the next: the expiry, and
-/// the user names that Postern chooses.
+/// random user names.
 fn import_digest(trials: &[(Invitee, PlannedInvitation)], groups: &Groups) -> String {
-    let rows = trials.iter().map(|(invitee, PlannedInvitation { invitation, earlier_groups, is_new, .. })| {
-        let user_name = invitee.user_name.as_ref().map(ToString::to_string);
+    let rows = trials.iter().map(|(invitee, planned)| {
+        let PlannedInvitation { invitation, earlier_groups, is_new, .. } = planned;
+        let user_name = planned.final_user_name();
         let address = invitee.address.normalized();
         let Invitation { display_name, groups, ends_at, .. } = invitation;
         json!([address, user_name, display_name, groups, ends_at, earlier_groups, is_new])

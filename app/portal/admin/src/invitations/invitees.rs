@@ -97,11 +97,6 @@ impl InviteeFields {
         })
     }
 
-    /// Returns the number of people in a pasted list, or 0 if the list is unreadable.
-    pub fn count_people(list: &str) -> usize {
-        address_list::read(without_header(list)).map_or(0, |entries| entries.len())
-    }
-
     /// Validates the fields like [`Self::parse`], but treats `address` as a pasted list of people. Returns at least one
     /// person.
     ///

@@ -1,5 +1,6 @@
 //! Sends and revokes invitations. Inviting somebody creates their account, in the state *invited*.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use postern_applications::{Groups, Principal};
@@ -7,7 +8,7 @@ use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{
     Account, EmailAddress, EnrolmentWindow, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
-    Refusal, Timestamp, User, UserId, UserName,
+    Refusal, Timestamp, User, UserName,
 };
 use postern_core::rules::limits;
 use postern_identity::accounts::records::InvitationTicket;
@@ -43,9 +44,15 @@ pub struct PlannedInvitation {
     pub is_repetition: bool,
     /// Whether the invitation creates the account.
     pub is_new: bool,
-    /// Whether the admin chose the user name. If not, Postern generates it, and the real invitation may get a different
-    /// user name than the preview showed.
-    pub has_chosen_user_name: bool,
+    /// Whether the real invitation will have the user name of a preview. It will not if the name is made up at random.
+    pub has_final_user_name: bool,
+}
+
+impl PlannedInvitation {
+    /// Returns the user name, unless the real invitation will get a different one.
+    pub fn final_user_name(&self) -> Option<&str> {
+        self.has_final_user_name.then_some(&self.invitation.user_name)
+    }
 }
 
 /// What an invitation does to the groups of somebody who was invited before.
@@ -85,44 +92,6 @@ impl InvitationService {
     pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
         self.require_for(&invitee)?;
         Ok(self.commit_invitation(&invitee, EarlierGroups::KeepUnlessGiven).await?.invitation)
-    }
-
-    /// Proposes a user name for each person who would otherwise get a random one, without changing anything.
-    ///
-    /// An administrator must confirm each proposal. Proposals are derived from addresses, so a stranger could otherwise
-    /// choose their user name by choosing their address. The help desk gets no proposals.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the admin may not invite these people.
-    pub async fn propose_user_names(&self, invitees: &[Invitee]) -> Result<Vec<(EmailAddress, UserName)>> {
-        let mut proposals = Vec::new();
-        if !self.admin.has(ManageAccounts) {
-            return Ok(proposals);
-        }
-
-        let mut taken: Vec<UserName> = invitees.iter().filter_map(|invitee| invitee.user_name.clone()).collect();
-        for invitee in invitees.iter().filter(|invitee| invitee.user_name.is_none()) {
-            self.require_for(invitee)?;
-            let gets_derived_name = user_names::is_at_own_domain(&self.shared.backend, &invitee.address)
-                && self.shared.repository.find_by_address(&invitee.address, self.shared.backend.now()).await?.is_none();
-            if gets_derived_name {
-                continue;
-            }
-
-            let invitation = match self.try_invitation(invitee, EarlierGroups::KeepUnlessGiven).await {
-                Ok(planned) if UserName::is_random(&planned.invitation.user_name) => planned.invitation,
-                // Ignore a refusal here. The admin will see it when the invitation is sent.
-                Ok(_) | Err(AdminError::Refused(_)) => continue,
-                Err(error) => return Err(error),
-            };
-
-            let display_name = invitation.display_name.as_deref();
-            let name = user_names::propose(&self.shared.backend, &invitee.address, display_name, &taken).await?;
-            taken.push(name.clone());
-            proposals.push((invitee.address.clone(), name));
-        }
-        Ok(proposals)
     }
 
     /// Sends an invitation again with a new link, and extends its validity, even if it has expired. Nothing else
@@ -223,7 +192,7 @@ impl InvitationService {
     ) -> Result<PlannedInvitation> {
         self.admin
             .transact(async |tx| {
-                let staged = self.stage_invitation(tx, invitee, earlier_groups).await?;
+                let staged = self.stage_invitation(tx, invitee, earlier_groups, &BTreeSet::new()).await?;
                 if !tx.is_retry() {
                     self.targets.count_email_to(&invitee.address).await?;
                 }
@@ -232,13 +201,15 @@ impl InvitationService {
             .await
     }
 
-    /// Returns what an invitation would do, and changes nothing.
+    /// Returns what an invitation would do, and changes nothing. `taken` has the user names of the people who would be
+    /// invited before this one.
     pub(super) async fn try_invitation(
         &self,
         invitee: &Invitee,
         earlier_groups: EarlierGroups,
+        taken: &BTreeSet<UserName>,
     ) -> Result<PlannedInvitation> {
-        self.for_trial().stage_invitation(&mut self.shared.backend.begin(), invitee, earlier_groups).await
+        self.for_trial().stage_invitation(&mut self.shared.backend.begin(), invitee, earlier_groups, taken).await
     }
 
     pub(super) fn for_trial(&self) -> Self {
@@ -250,13 +221,14 @@ impl InvitationService {
         tx: &mut Transaction<'_>,
         invitee: &Invitee,
         earlier_groups: EarlierGroups,
+        taken: &BTreeSet<UserName>,
     ) -> Result<PlannedInvitation> {
         let issuer = self.admin.issue(tx).await?;
         let invited = self.edit_invited(tx, &invitee.address).await?;
         let is_new = invited.is_none();
         let mut edit = match invited {
             Some(edit) => edit,
-            None => self.create_invited(tx, invitee).await?,
+            None => self.create_invited(tx, invitee, taken).await?,
         };
 
         let groups = self.targets.stage_groups(tx, &invitee.groups).await?;
@@ -313,12 +285,15 @@ impl InvitationService {
         let invitation = Invitation { created_groups: groups.created, ..sent };
 
         self.admin.save(tx, edit).await?;
+        let has_final_user_name = invitee.user_name.is_some()
+            || user_names::is_derived(&invitation.user_name, &invitee.address)
+            || !(is_new || UserName::is_random(&invitation.user_name));
         Ok(PlannedInvitation {
             invitation,
             earlier_groups: groups.all.names(&earlier.organisation.groups),
             is_repetition,
             is_new,
-            has_chosen_user_name: invitee.user_name.is_some(),
+            has_final_user_name,
         })
     }
 
@@ -331,8 +306,11 @@ impl InvitationService {
         }
         account.display_name = invitee.display_name.clone().or(account.display_name.take());
         account.language = invitee.language.unwrap_or(account.language);
-        if invitee.user_name.is_some() {
-            account.user_name = self.user_name_for(tx, edit.id, invitee).await?;
+        if let Some(name) = &invitee.user_name {
+            if !user_names::is_available(&self.shared.backend, tx, name, edit.id).await? {
+                return Err(AdminRefusal::UserNameTaken.into());
+            }
+            account.user_name = name.clone();
         }
         Ok(())
     }
@@ -357,23 +335,24 @@ impl InvitationService {
         Ok(())
     }
 
-    async fn create_invited(&self, tx: &mut Transaction<'_>, invitee: &Invitee) -> Result<UserEdit<'_>> {
+    /// Creates an invited account. A user name that the admin has chosen is checked later, by [`Self::apply_invitee`].
+    async fn create_invited(
+        &self,
+        tx: &mut Transaction<'_>,
+        invitee: &Invitee,
+        taken: &BTreeSet<UserName>,
+    ) -> Result<UserEdit<'_>> {
         let id = self.shared.backend.entropy.id();
-        let user_name = self.user_name_for(tx, id, invitee).await?;
+        let user_name = match &invitee.user_name {
+            Some(name) => name.clone(),
+            None => user_names::generate_except(&self.shared.backend, tx, id, &invitee.address, taken).await?,
+        };
         let mut edit = self.shared.editor.create(tx, id);
         edit.user.account = Some(Account::new(user_name, invitee.default_language, tx.now));
         let email = address_factor(&invitee.address, self.shared.backend.entropy.id(), tx.now);
         // Mark the address as unverified, because nobody has entered a code that was sent to it yet.
         edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
         Ok(edit)
-    }
-
-    async fn user_name_for(&self, tx: &mut Transaction<'_>, id: UserId, invitee: &Invitee) -> Result<UserName> {
-        match &invitee.user_name {
-            Some(name) if user_names::is_available(&self.shared.backend, tx, name, id).await? => Ok(name.clone()),
-            Some(_) => Err(AdminRefusal::UserNameTaken.into()),
-            None => Ok(user_names::generate(&self.shared.backend, tx, id, &invitee.address).await?),
-        }
     }
 
     /// Finds the invited account with this email address, and begins a change to it. Returns `None` if no account has

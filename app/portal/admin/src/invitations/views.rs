@@ -123,14 +123,9 @@ impl InvitationReport {
         (self.random_user_names > 0).then(|| t!("import-random-user-names", count = self.random_user_names))
     }
 
-    /// Returns a summary in the current language: a line with the numbers, then the groups, the ignored columns and a
-    /// line for each skipped person. Each list is cut after `max_listed` entries.
+    /// Returns a summary in the current language: a line with the numbers, and then the [details](Self::details).
     pub fn describe(&self, max_listed: usize) -> String {
-        let Self { invited, already_invited, have_account, skipped, groups, removed_groups, .. } = self;
-        let list = |groups: &BTreeMap<String, usize>| {
-            first_entries(groups.iter().map(|(group, count)| format!("{group} ({count})")), max_listed).join(", ")
-        };
-
+        let Self { invited, already_invited, have_account, skipped, .. } = self;
         let inactive = skipped.len() - have_account;
         let mut numbers = vec![t!("admin-invitation-report", count = invited)];
         if *already_invited > 0 {
@@ -143,8 +138,18 @@ impl InvitationReport {
             numbers.push(t!("admin-invitation-report", "inactive", count = inactive));
         }
 
-        let mut lines = vec![numbers.join(" ")];
-        lines.extend(self.external_warning(max_listed));
+        [vec![numbers.join(" ")], self.details(max_listed)].concat().join("\n")
+    }
+
+    /// Returns the warnings, the groups, the ignored columns and a line for each skipped person. Each list is cut after
+    /// `max_listed` entries.
+    pub fn details(&self, max_listed: usize) -> Vec<String> {
+        let Self { skipped, groups, removed_groups, .. } = self;
+        let list = |groups: &BTreeMap<String, usize>| {
+            first_entries(groups.iter().map(|(group, count)| format!("{group} ({count})")), max_listed).join(", ")
+        };
+
+        let mut lines = Vec::from_iter(self.external_warning(max_listed));
         lines.extend(self.user_name_warning());
         if !groups.is_empty() {
             lines.push(t!("import-groups-given", groups = list(groups)));
@@ -157,6 +162,6 @@ impl InvitationReport {
             lines.push(t!("import-groups-removed", groups = list(removed_groups)));
         }
         lines.extend(describe_omissions(&self.ignored_columns, skipped, max_listed));
-        lines.join("\n")
+        lines
     }
 }

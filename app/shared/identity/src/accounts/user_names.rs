@@ -1,6 +1,8 @@
 //! Finds free user names. Once an account has signed in, its name stays taken for ever, because applications identify
 //! people by it.
 
+use std::collections::BTreeSet;
+
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::model::{EmailAddress, UserId, UserName};
 
@@ -36,9 +38,29 @@ pub async fn generate(
     id: UserId,
     address: &EmailAddress,
 ) -> Result<UserName, InternalError> {
+    generate_except(backend, tx, id, address, &BTreeSet::new()).await
+}
+
+/// Like [`generate`], but also avoids the names in `taken`, which are meant for people who are not stored yet.
+///
+/// # Errors
+/// Fails for the same reasons as [`generate`].
+pub async fn generate_except(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    address: &EmailAddress,
+    taken: &BTreeSet<UserName>,
+) -> Result<UserName, InternalError> {
     let is_vouched_for = backend.settings.is_demo || is_at_own_domain(backend, address);
     let name = |suffix| if is_vouched_for { UserName::derive(address, suffix) } else { random(backend) };
-    first_available(backend, tx, id, &[], name).await
+    first_available(backend, tx, id, taken, name).await
+}
+
+/// Returns whether [`generate`] can make `name` from `address` without using any random number.
+pub fn is_derived(name: &str, address: &EmailAddress) -> bool {
+    let mut suffixes = (2..=MAX_COUNTED_SUFFIX).map(Some).chain([None]);
+    suffixes.any(|suffix| UserName::derive(address, suffix).as_str() == name)
 }
 
 /// Returns an available user name that is derived from `wanted`, or a random name if `wanted` is `None`.
@@ -52,7 +74,7 @@ pub async fn generate_from(
     wanted: Option<&str>,
 ) -> Result<UserName, InternalError> {
     let name = |suffix| wanted.map_or_else(|| random(backend), |wanted| UserName::derive_from(wanted, suffix));
-    first_available(backend, tx, id, &[], name).await
+    first_available(backend, tx, id, &BTreeSet::new(), name).await
 }
 
 /// Suggests a user name for an administrator to confirm. The name is available, and is not in `taken`. It is derived
@@ -64,7 +86,7 @@ pub async fn propose(
     backend: &Backend,
     address: &EmailAddress,
     display_name: Option<&str>,
-    taken: &[UserName],
+    taken: &BTreeSet<UserName>,
 ) -> Result<UserName, InternalError> {
     let name = |suffix| match display_name.map(crate::search::fold) {
         Some(text) if text.is_ascii() => UserName::derive_from(&text, suffix),
@@ -77,7 +99,7 @@ async fn first_available(
     backend: &Backend,
     tx: &mut Transaction<'_>,
     id: UserId,
-    taken: &[UserName],
+    taken: &BTreeSet<UserName>,
     name_with_suffix: impl Fn(Option<u32>) -> UserName,
 ) -> Result<UserName, InternalError> {
     for attempt in 1..MAX_WRITE_ATTEMPTS {

@@ -98,6 +98,7 @@ actions! {
     DirectoryNameDropped "directory.name_dropped",
     DirectoryNameGiven "directory.name_given",
     DirectoryUnlinked "directory.unlinked",
+    TestEmailFailed "email.test_failed",
     TestEmailSent "email.test_sent",
     FactorAdded "factor.added",
     FactorAnomaly "factor.anomaly",

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use postern_core::assurance;
 use postern_core::factor::email_code::{self, address_of};
-use postern_core::factor::has_second_factor;
+use postern_core::factor::{has_second_factor, hotp, totp};
 use postern_core::model::{
     EmailAddress, FactorLevel, FactorRecord, GroupId, PendingInvitation, SourceEntry, Timestamp, User, UserId,
 };
@@ -41,6 +41,9 @@ pub struct PersonRow {
     /// Whether the account has a passkey that is waiting for approval.
     #[serde(default, rename = "has_unapproved_key")]
     pub has_waiting_passkey: bool,
+    /// Whether the account has a usable authenticator app or hardware token, which signing in over RADIUS needs.
+    #[serde(default)]
+    pub has_authenticator: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
     /// When the account's pending invitation expires, if the invitation was sent.
@@ -99,6 +102,10 @@ impl PersonRow {
             ends_at: account.ends_at,
             has_role: account.organisation.role.is_some(),
             has_waiting_passkey: user.has_waiting_passkey(),
+            has_authenticator: user
+                .factors
+                .iter()
+                .any(|it| (it.kind == totp::KIND || it.kind == hotp::KIND) && it.confirmed_at.is_some()),
             has_invitation: invitation.is_some(),
             invitation_expires_at: invitation.filter(|it| !it.is_unsent).map(|it| it.expires_at),
             is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),

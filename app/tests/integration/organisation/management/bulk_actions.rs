@@ -52,6 +52,42 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
 }
 
 #[tokio::test]
+async fn interrupted_action_says_who_was_changed() {
+    let mut interruptions = 0;
+    for calls in 0.. {
+        let app = TestApp::open().await;
+        let people = [invite(&app, ADA).await, invite(&app, BOB).await, invite(&app, "carol@example.org").await];
+        let admin = &app.portal.organisation.management;
+        app.store.fail_after(calls);
+        let results = admin.people().apply_bulk_action(AccountAction::Disable, None, &people).await;
+        app.store.set_down(false);
+
+        let mut disabled = Vec::new();
+        for id in &people {
+            disabled.push(admin.inspection().account(id).await.done().disabled_at.is_some());
+        }
+        if disabled[0] {
+            assert_eq!(results.done().iter().map(|(_, skip)| skip.is_none()).collect::<Vec<_>>(), disabled);
+            if disabled[2] {
+                break;
+            }
+            interruptions += 1;
+        }
+    }
+    assert!(interruptions > 0);
+}
+
+#[tokio::test]
+async fn reminder_is_refused_where_nobody_would_receive_it() {
+    let app = TestApp::with(Settings { holds_emails: true, ..Settings::default() }).await;
+    email_account(&app).await;
+
+    let refusal = app.portal.organisation.management.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal();
+
+    assert!(refusal.message().contains("sends no emails"), "{}", refusal.message());
+}
+
+#[tokio::test]
 async fn action_that_is_not_for_several_people_is_refused() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;

@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_admin::{AdminRefusal, EmailStatus, LastEmail};
+use postern_admin::{AdminRefusal, AuditQuery, EmailStatus, LastEmail};
 use postern_core::model::{Email, EmailKind, Language};
 use postern_core::port::{DeliveryError, Mailer, Store};
 use postern_identity::accounts::tables;
@@ -182,6 +182,20 @@ async fn code_requested_by_a_stranger_leaves_the_account_unchanged_and_adds_at_m
 
     assert_eq!(app.store.load(&key, app.now()).await.expect("a store"), before);
     assert_eq!(record_count(&app, "last-email").await, 1);
+}
+
+#[tokio::test]
+async fn test_email_is_audited_as_sent_only_if_the_mail_server_took_it() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.organisation.management;
+    let mailer = RecordingMailer { error: Some(rejection), ..Default::default() };
+
+    admin.email().send_test(&mailer, &address(ADA), None).await.refusal();
+
+    let query = AuditQuery { action: Some("email".to_owned()), ..AuditQuery::default() };
+    let events = admin.audit().events(&query, None).await.done().items;
+    let events: Vec<_> = events.iter().map(|event| (event.action.to_string(), event.detail.as_deref())).collect();
+    assert_eq!(events, [("email.test_failed".to_owned(), Some(NO_MAILBOX))]);
 }
 
 #[tokio::test]

@@ -6,6 +6,7 @@ use postern_core::model::Permission::{ManageAccounts, ManageApplications, Suppor
 use postern_core::model::{Language, Role};
 use postern_identity::admission::Invitee;
 use postern_management::Management;
+use postern_web::api::ToProblem as _;
 
 use super::roles::with_scopes;
 use crate::harness::accounts::{BOB, HOUR};
@@ -38,6 +39,17 @@ async fn help_desk_invites_only_at_the_organisations_domains() {
     invitations.resend(&invitee(OUTSIDER).address).await.done();
     app.portal.admin.invitations().revoke(&invitee(OUTSIDER).address).await.done();
     assert_eq!(invitations.invite_again(&OUTSIDER).await.refusal(), AdminRefusal::OutsideAddress);
+}
+
+#[tokio::test]
+async fn help_desk_is_told_which_columns_of_a_file_need_an_administrator() {
+    let app = TestApp::open().await;
+    let file = format!("email,groups\n{ADA},staff");
+
+    let refusal = help_desk(&app).await.invitations().preview_import(&file, &[], Language::English).await.refusal();
+
+    assert!(refusal.message().contains("“groups” and “username”"), "{}", refusal.message());
+    assert_eq!(refusal.to_problem().code(), AdminRefusal::Forbidden.to_problem().code());
 }
 
 #[tokio::test]

@@ -9,7 +9,6 @@ use postern_admin::{
     AccountAction, AccountOperation, AccountQuery, ActionOutcome, AuditQuery, ExportFormat, Result, parse_end_date,
 };
 use postern_core::metrics::best_effort;
-use postern_core::model::Language;
 use postern_identity::admission::Invitee;
 use postern_identity::people::{AccountOrder, LifecycleState};
 use serde_json::json;
@@ -93,24 +92,28 @@ async fn invite(admin: &Administration, args: InviteArgs) -> Result<Output> {
     groups.dedup();
     let default_language = language.unwrap_or_default();
 
-    if let [address] = addresses.as_slice() {
-        let invitee =
-            Invitee { user_name, groups, language, ends_at, ..Invitee::new(address.clone(), default_language) };
-        let proposal = admin.invitations().propose_user_names(std::slice::from_ref(&invitee)).await?.pop();
+    let service = admin.invitations();
+    let invitee = |address| Invitee {
+        user_name: user_name.clone(),
+        groups: groups.clone(),
+        language,
+        ends_at,
+        ..Invitee::new(address, default_language)
+    };
+    let invitees: Vec<_> = addresses.into_iter().map(invitee).collect();
+
+    if let [invitee] = invitees.as_slice() {
+        let warning = service.preview_list(invitees.clone()).await?.report.external_warning(1);
+        let proposal = service.propose_user_names(&invitees).await?.pop();
         let advice = proposal.map(|(address, name)| text::proposed_user_name(&address, &name)).unwrap_or_default();
-        let invitation = admin.invitations().invite(invitee).await?;
-        let output = invitation_output(admin, address, &invitation).await?;
-        return Ok(Output { text: output.text + &advice, ..output });
+        let output = invitation_output(admin, &invitee.address, &service.invite(invitee.clone()).await?).await?;
+        return Ok(Output { text: text::lines(warning) + &output.text + &advice, ..output });
     }
 
-    // Several addresses are converted to CSV and imported like a file, so that they are validated together. The import
-    // also rejects `--username`, since several people cannot share one user name.
-    let tag = language.map(Language::tag).unwrap_or_default();
-    let name = user_name.map(String::from).unwrap_or_default();
-    let header = "address,language,username\n".to_owned();
-    let rows = addresses.iter().fold(header, |csv, address| format!("{csv}{address},{tag},{name}\n"));
-    let csv = file.map_or(rows, |file| file.expose().clone());
-    let report = admin.invitations().import(&csv, &groups, default_language, ends_at).await?;
+    let report = match file {
+        Some(file) => service.import(file.expose(), &groups, default_language, ends_at).await?,
+        None => service.invite_all(invitees).await?,
+    };
     let mut output = Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines()));
     if admin.shared.backend.settings.holds_emails {
         output.text += "No email was sent. To get somebody's link, run `postern mail show` with their address.\n";

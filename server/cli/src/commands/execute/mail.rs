@@ -5,9 +5,10 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 use postern_admin::{Administration, Invitation};
-use postern_core::engine::InternalError;
+use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::model::{EmailAddress, EmailKind};
-use postern_identity::admission::INVITATION;
+use postern_identity::accounts::tables;
+use postern_identity::admission::{INVITATION, check_invitation_link};
 use postern_identity::audit::Action;
 use postern_identity::email::{HeldEmail, HeldEmails};
 use serde_json::{Value, json};
@@ -21,17 +22,20 @@ pub async fn show(admin: &Administration, to: &EmailAddress) -> Result<Output, C
         return Err(CommandError::Refused { code: "not-holding", message });
     }
 
-    let emails = read(admin, to).await?;
-    let mut text = if emails.is_empty() {
-        let to = to.to_punycode();
-        format!("No email is held for {to}. Check the address, and note that a code is deleted after 5 minutes.\n")
-    } else {
-        emails.iter().map(|email| describe(admin, email)).collect::<Vec<_>>().join("\n")
-    };
-    if emails.iter().filter(|email| email.kind == EmailKind::Invitation).count() > 1 {
-        text += "\nThere are several invitations above. Use the link in the last one.\n";
+    let mut texts = Vec::new();
+    let mut json = Vec::new();
+    for email in read(admin, to).await? {
+        let is_outdated = email.kind == EmailKind::Invitation && working_link(admin, &email).await?.is_none();
+        texts.push(describe(admin, &email, is_outdated));
+        json.push(to_json(&email, is_outdated));
     }
-    Ok(Output { text, json: emails.iter().map(to_json).collect(), has_failed: false })
+    if texts.is_empty() {
+        let to = to.to_punycode();
+        texts.push(format!(
+            "No email is held for {to}. Check the address, and note that a code is deleted after 5 minutes.\n"
+        ));
+    }
+    Ok(Output { text: texts.join("\n"), json: json.into(), has_failed: false })
 }
 
 /// Builds the output for a new invitation. If the portal holds its emails instead of sending them, the output includes
@@ -42,22 +46,38 @@ pub async fn invitation_output(
     invitation: &Invitation,
 ) -> Result<Output, InternalError> {
     let mut output = Output::new(invitation, text::invitation);
-    let backend = &admin.shared.backend;
-    if !backend.settings.holds_emails {
+    if !admin.shared.backend.settings.holds_emails {
         return Ok(output);
     }
 
-    let emails = read(admin, to).await?;
-    let newest = emails.iter().rfind(|email| email.kind == EmailKind::Invitation);
-    // Take the last match. The inviter's personal note comes before the real link, and could contain a fake link.
-    let prefix = format!("{}{INVITATION}#", backend.origin());
-    let link = newest.and_then(|email| email.text.expose().split_whitespace().rfind(|word| word.starts_with(&prefix)));
-
-    if let Some(link) = link.map(sanitize) {
-        let _ = writeln!(output.text, "\nGive them this link. Whoever opens it first gets the account:\n\n  {link}");
-        output.json["link"] = link.into();
+    // The newest email need not be the one that was stored last, if two commands ran at the same time.
+    for email in read(admin, to).await?.iter().rev().filter(|email| email.kind == EmailKind::Invitation) {
+        if let Some(link) = working_link(admin, email).await? {
+            let _ =
+                writeln!(output.text, "\nGive them this link. Whoever opens it first gets the account:\n\n  {link}");
+            output.json["link"] = link.into();
+            return Ok(output);
+        }
     }
+    output.text +=
+        "\nThe invitation has changed in the meantime. To get its link, run `postern mail show` with the address.\n";
     Ok(output)
+}
+
+/// Returns the link in an invitation, unless it was replaced, revoked or used.
+async fn working_link(admin: &Administration, email: &HeldEmail) -> Result<Option<String>, InternalError> {
+    let backend = &admin.shared.backend;
+    // Take the last match. The inviter's personal note comes before the real link, and could contain a fake link.
+    let prefix = format!("{}{INVITATION}#ticket=", backend.origin());
+    let text = email.text.expose().split_whitespace().rev().find_map(|word| word.strip_prefix(&prefix));
+    let Some((text, ticket)) = text.and_then(|it| Some((it, backend.open_link(&tables::invitation_ticket(), it)?)))
+    else {
+        return Ok(None);
+    };
+
+    let user = admin.shared.repository.load_or_default(ticket.user, backend.now()).await?;
+    let invitation = none_if_refused(check_invitation_link(&mut backend.begin(), &ticket, &user).await)?;
+    Ok(invitation.map(|_| sanitize(&format!("{prefix}{text}"))))
 }
 
 /// Returns the emails that are held for an address. The audit event is recorded first, so that nobody can read an email
@@ -67,7 +87,7 @@ async fn read(admin: &Administration, to: &EmailAddress) -> Result<Vec<HeldEmail
     HeldEmails::new(Arc::clone(&admin.shared.backend)).read(to).await
 }
 
-fn describe(admin: &Administration, email: &HeldEmail) -> String {
+fn describe(admin: &Administration, email: &HeldEmail, is_outdated: bool) -> String {
     let zone = admin.time_zone();
     let time = |at| format!("{} {} {}", zone.iso_day(at), zone.time_of_day(at), zone.abbreviation(at));
     let header = [
@@ -77,7 +97,12 @@ fn describe(admin: &Administration, email: &HeldEmail) -> String {
         String::new(),
     ];
 
-    text::lines(header.into_iter().chain(email.text.expose().trim_end().lines().map(body_line)))
+    let body = if is_outdated {
+        "The link in this invitation no longer works, because it was replaced, revoked or used."
+    } else {
+        email.text.expose().trim_end()
+    };
+    text::lines(header.into_iter().chain(body.lines().map(body_line)))
 }
 
 /// Indents a line of an email, and collapses its runs of spaces. A personal note could otherwise imitate the header
@@ -86,13 +111,14 @@ fn body_line(line: &str) -> String {
     format!("  {}", line.split_whitespace().collect::<Vec<_>>().join(" ")).trim_end().to_owned()
 }
 
-fn to_json(HeldEmail { kind, subject, text, created_at, expires_at }: &HeldEmail) -> Value {
+fn to_json(HeldEmail { kind, subject, text, created_at, expires_at }: &HeldEmail, is_outdated: bool) -> Value {
     json!({
         "kind": kind,
         "subject": sanitize(subject.expose()),
         "text": text::lines(text.expose().lines()),
         "created_at": created_at.rfc3339(),
         "expires_at": expires_at.rfc3339(),
+        "is_outdated": is_outdated,
     })
 }
 

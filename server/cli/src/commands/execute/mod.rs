@@ -177,9 +177,12 @@ async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysComm
             Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
         }
         ApiKeysCommand::List => Output::new(mfa_api.list().await?.as_slice(), text::api_keys),
-        ApiKeysCommand::AllowEmail { api_key, service: name, per_day, return_codes } => {
+        ApiKeysCommand::AllowEmail { api_key, service: name, per_day, return_codes, no_return_codes } => {
             let name = name.unwrap_or_default();
-            done(service.allow_email(&service.handle(&api_key.key), &name, per_day, return_codes).await?)
+            let returns_codes = (return_codes || no_return_codes).then_some(return_codes);
+            let permission = service.allow_email(&service.handle(&api_key.key), &name, per_day, returns_codes).await?;
+            let json = json!({ "done": true, "email_permission": permission });
+            Output::new(&json, |_| text::email_permission(permission.as_ref()))
         }
         ApiKeysCommand::Suspend(api_key) => done(service.suspend(&service.handle(&api_key.key)).await?),
         ApiKeysCommand::Resume(api_key) => done(service.resume(&service.handle(&api_key.key)).await?),

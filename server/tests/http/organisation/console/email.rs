@@ -1,6 +1,6 @@
 //! Diagnosing email in the console, with a real SMTP server.
 
-use postern_admin::{AuditQuery, EmailStatus, LastEmail};
+use postern_admin::{EmailStatus, LastEmail};
 use postern_core::model::{Language, Role};
 use postern_identity::admission::Invitee;
 use testkit::account::{ADA, GRACE, wait_for_emails};
@@ -96,11 +96,9 @@ async fn test_email_reports_the_reply_and_is_audited() {
     assert!(text.contains("The test email was not sent") && text.contains(REJECTION), "{text}");
     assert!(send_test(&mut browser, "nobody").await.text().contains("That did not work"));
 
-    let query = AuditQuery { action: Some("email.test_sent".to_owned()), ..AuditQuery::default() };
-    let events = app.services().admin.audit().events(&query, None).await.expect("events").items;
-    let mut addresses: Vec<_> = events.iter().filter_map(|event| event.address.as_deref()).collect();
-    addresses.sort_unstable();
-    assert_eq!(addresses, ["nobody@example.net", "postmaster@example.net"]);
+    let log = browser.open("/admin/audit").await.text();
+    assert!(log.contains("sent a test email to postmaster@example.net"), "{log}");
+    assert!(log.contains("could not send a test email to nobody@example.net"), "{log}");
 }
 
 #[tokio::test]

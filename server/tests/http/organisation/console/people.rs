@@ -1,17 +1,25 @@
 //! The list of people, actions on several of them, and invitations.
 
+use std::sync::Arc;
+
 use postern_core::model::{Language, Role};
+use postern_identity::Settings;
+use postern_testing::MemoryStore;
+use postern_web::ui::path::OPEN_DEMO_CONSOLE;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, signed_in, verify_key};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
+use testkit::portal::TestPortal;
 
 use crate::organisation::admin_api::roles::{sign_in_admin, sign_in_admin_with_key};
+use crate::organisation::sso::oidc::client::{Client, settings};
 use crate::sign_in::step_up::STALE_SECS;
 
 const CHANGE: &str = "/forms/admin/people/change";
 const PREVIEW: &str = "/forms/admin/invitations/preview";
 const IMPORT: &str = "/forms/admin/invitations/import";
+const INVITE: &str = "/forms/admin/invitations/invite";
 
 const NAMES: &str = "tbody .named";
 
@@ -254,6 +262,148 @@ async fn import_that_would_differ_from_its_preview_is_previewed_again() {
 
     let list = browser.submit(&page, IMPORT, &[]).await;
     assert!(list.text().contains("Invited: 2."), "{}", list.text());
+}
+
+#[tokio::test]
+async fn disabling_one_or_several_people_warns_of_the_same_applications() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    for (address, name) in [(GRACE, "Payroll"), ("bruno@example.org", "Canteen")] {
+        Client::register(&app, settings(name)).await.sign_in(&mut signed_in(&app, address).await, &[]).await;
+    }
+    let grace = id_of(&app, GRACE).await;
+
+    let alone = browser.open(&format!("/admin/people/person/confirm?action=disable&id={grace}")).await.text();
+    let selected = browser.open(&format!("/admin/people/change?action=disable&person={grace}")).await.text();
+    for text in [alone, selected] {
+        assert!(text.contains("They lose access to Canteen, Payroll."), "{text}");
+        assert!(text.contains("cannot sign the person out of Payroll,"), "{text}");
+    }
+
+    let page = browser.open("/admin/people/change?action=disable&all=yes").await;
+    app.advance(STALE_SECS);
+    let passkey_page = browser.submit(&page, CHANGE, &[]).await;
+    for text in [page.text(), passkey_page.texts(".action-summary").concat()] {
+        assert!(text.contains("cannot sign these people out of Canteen, Payroll,"), "{text}");
+    }
+}
+
+#[tokio::test]
+async fn passkey_page_of_an_import_or_a_list_says_what_the_preview_says() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    import(&app, "email,groups\nearlier@example.org,interns\nother@example.org,staff").await;
+    app.advance(STALE_SECS);
+
+    let file = format!("email,groups\nearlier@example.org,sales\nTom.Jones@example.org,\n{ADA},");
+    let preview = browser.post_form(PREVIEW, &[("file", &file)]).await;
+    assert_eq!(preview.texts("tbody .first-line .hint"), ["earlier", "tom.jones"]);
+    let text = browser.submit(&preview, IMPORT, &[]).await.texts(".action-summary").concat();
+    for part in ["(tom.jones)", "Groups that invited people will lose", "interns (1)", "will be created", "Skipped"] {
+        assert!(text.contains(part), "{part}: {text}");
+    }
+
+    let list = [("address", "Tom.Jones@example.org, earlier@example.org"), ("groups", "staff")];
+    let interrupted = browser.post_form(INVITE, &list).await;
+    let text = browser.follow(interrupted).await.texts(".action-summary").concat();
+    assert!(text.contains("(tom.jones)") && text.contains("interns (1)"), "{text}");
+}
+
+/// Opens the console of a demo on `store`. Its administrator needs no passkey.
+async fn demo_console(store: &Arc<MemoryStore>, settings: Settings) -> (TestPortal, Browser) {
+    let portal = TestPortal::with_settings(store.clone(), Settings { is_demo: true, ..settings }).await;
+    let mut browser = portal.browser().await;
+    let page = browser.open("/admin").await;
+    browser.submit(&page, OPEN_DEMO_CONSOLE, &[]).await;
+    (portal, browser)
+}
+
+async fn post_and_follow(browser: &mut Browser, path: &str, fields: &[(&str, &str)]) -> String {
+    let response = browser.post_form(path, fields).await;
+    browser.follow(response).await.text()
+}
+
+#[tokio::test]
+async fn portal_that_holds_its_emails_never_says_that_one_is_on_its_way() {
+    const BEN: &str = "ben@example.org";
+    let (portal, mut browser) =
+        demo_console(&Arc::default(), Settings { holds_emails: true, ..Settings::default() }).await;
+
+    let mut results = vec![post_and_follow(&mut browser, INVITE, &[("address", BEN)]).await];
+    let id = portal.portal.admin.inspection().account(&BEN).await.expect("an account").id;
+    for (path, fields) in [
+        (INVITE, &[("address", "amy@example.org, zed@example.org")][..]),
+        ("/forms/admin/person/change", &[("id", &id), ("action", "resend-invitation")]),
+        (CHANGE, &[("people", &id), ("action", "resend-invitation")]),
+    ] {
+        results.push(post_and_follow(&mut browser, path, fields).await);
+    }
+    let preview = browser.post_form(PREVIEW, &[("file", "kim@example.org")]).await;
+    results.push(browser.submit(&preview, IMPORT, &[]).await.text());
+
+    for text in &results {
+        assert!(text.contains("postern mail show") && !text.contains("on its way"), "{text}");
+    }
+    assert!(results[2].contains("Earlier invitation links no longer work."), "{}", results[2]);
+}
+
+#[tokio::test]
+async fn one_invited_person_gets_the_warnings_of_a_list() {
+    let (_app, mut browser) = portal(Role::Administrator).await;
+    let page = browser.open("/admin/people/invite").await;
+
+    let list = browser.submit(&page, INVITE, &[("address", "carmen@exmaple.org"), ("username", "carmen")]).await;
+
+    assert!(list.text().contains("check their spelling: carmen@exmaple.org"), "{}", list.text());
+}
+
+#[tokio::test]
+async fn page_says_who_was_done_while_the_store_stays_down() {
+    let store = Arc::new(MemoryStore::default());
+    let (portal, browser) = demo_console(&store, Settings::default()).await;
+    let admin = &portal.portal.admin;
+    admin
+        .invitations()
+        .import("x@example.org\ny@example.org\nz@example.org", &[], Language::English, None)
+        .await
+        .expect("invitations");
+    let mut ids = Vec::new();
+    for name in ["x", "y", "z"] {
+        ids.push(admin.inspection().account(&name).await.expect("an account").id);
+    }
+    let ids = ids.join(" ");
+    let before = store.snapshot();
+    let count_open = async || admin.invitations().list(None).await.expect("invitations").items.len();
+    let open = count_open().await;
+
+    for (path, fields, open_after_first, expected) in [
+        (
+            INVITE,
+            &[("address", "a@example.org, b@example.org, c@example.org")][..],
+            open + 1,
+            ["Done: a@example.org", "stopped at b@example.org", "Not done: c@example.org"],
+        ),
+        (
+            CHANGE,
+            &[("action", "revoke-invitation"), ("people", &ids)],
+            open - 1,
+            ["The invitation of 1 person was revoked.", "Possibly changed", "Not changed"],
+        ),
+    ] {
+        for calls in 0.. {
+            assert!(calls < 200, "{path} was never interrupted after its first person");
+            store.restore_snapshot(&before);
+            store.fail_after(calls);
+            let response = browser.clone().post_form(path, fields).await;
+            store.set_down(false);
+
+            if count_open().await == open_after_first {
+                let text = response.text();
+                assert!(response.status == 503 && expected.iter().all(|part| text.contains(part)), "{text}");
+                break;
+            }
+        }
+    }
 }
 
 #[tokio::test]

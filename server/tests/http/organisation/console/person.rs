@@ -199,7 +199,7 @@ async fn invitation_is_resent_revoked_and_sent_anew_on_the_persons_page() {
     assert!(status(&page).contains("The invitation is valid until"));
 
     let page = browser.submit(&page, CHANGE, &[]).await;
-    assert!(page.text().contains("A new invitation is on its way to new@example.org."));
+    assert!(page.text().contains("An invitation is on its way to new@example.org."));
 
     let question = follow(&mut browser, &page, "action=revoke-invitation").await;
     let page = browser.submit(&question, CHANGE, &[]).await;
@@ -207,6 +207,17 @@ async fn invitation_is_resent_revoked_and_sent_anew_on_the_persons_page() {
 
     let page = browser.submit(&page, CHANGE, &[]).await;
     assert!(status(&page).contains("The invitation is valid until"));
+}
+
+#[tokio::test]
+async fn administrator_is_told_how_to_change_her_own_address() {
+    let (_app, mut browser, _) = portal(Role::Administrator).await;
+    let own = browser.open(&format!("/admin/people/person?id={ADA}")).await;
+
+    let form = follow(&mut browser, &own, "/edit").await;
+
+    assert!(form.attribute("[name=address]", "name").is_none());
+    assert!(form.text().contains("postern accounts set-address"), "{}", form.text());
 }
 
 #[tokio::test]

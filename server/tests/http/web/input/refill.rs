@@ -6,18 +6,23 @@ use std::collections::BTreeSet;
 use postern_admin::AuditQuery;
 use postern_core::model::Role;
 use postern_testing::Authenticator;
-use testkit::account::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in};
+use serde_json::json;
+use testkit::account::{
+    ADA, GRACE, Owner, SECURITY, codes_sent_to, factor_id, forms, pending_sign_in, signed_in, wait_for_code,
+};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
+use testkit::phone::Phone;
 use testkit::visit::{enrol_totp, visitor};
 
+use crate::mfa_api::page::{activate_new_key, request_key, verified_visitor};
 use crate::organisation::admin_api::roles::{Fields, REDIRECT_URI, admin_key};
 use crate::organisation::console::roles::PopulatedConsole;
 use crate::organisation::console::setup::issue_link;
 use crate::sign_in::step_up::{STALE_SECS, add_key};
 
 /// The fields whose values must never come back.
-const SECRETS: [&str; 7] = ["code", "seed", "file", "password", "secret", "old_secret", "new_secret"];
+const SECRETS: [&str; 8] = ["code", "answer", "seed", "file", "password", "secret", "old_secret", "new_secret"];
 
 const TOO_LONG: &str = "0123456789012345678901234567890123456789012345678901234567890123456789";
 
@@ -149,6 +154,8 @@ async fn every_form_keeps_what_was_entered_until_it_succeeds() {
     Box::pin(console_forms(&mut journey)).await;
     Box::pin(visitor_forms(&mut journey)).await;
     Box::pin(sign_in_forms(&mut journey)).await;
+    Box::pin(recovery_forms(&mut journey)).await;
+    Box::pin(api_key_forms(&mut journey)).await;
 
     let all = testkit::portal::session_forms().await;
     let has_input = |form: &&String| !NOTHING_TO_KEEP.iter().any(|end| form.ends_with(end));
@@ -157,8 +164,12 @@ async fn every_form_keeps_what_was_entered_until_it_succeeds() {
 }
 
 /// The endings of the forms that have only buttons, hidden fields and secrets. `refusals.rs` submits them.
-const NOTHING_TO_KEEP: &[&str] = &[];
+#[rustfmt::skip]
+const NOTHING_TO_KEEP: &[&str] = &[
+    "/check", "/resend", "/another", "/resync", "/remove", "/start-over", "/demo-key", "/replay", "/phishing",
+];
 
+#[rustfmt::skip]
 async fn console_forms(journey: &mut Journey) {
     let mut portal = PopulatedConsole::open(Some(Role::Administrator)).await;
     let services = portal.app.services();
@@ -166,6 +177,11 @@ async fn console_forms(journey: &mut Journey) {
     let (grace, colleague) = (id_of(GRACE).await, id_of("colleague").await);
     let wiki = services.organisation.management.applications().get("Wiki").await.expect("Wiki").application.id;
     let passkey = factor_id(&mut portal.browser, "security-key").await;
+
+    add_key(&mut signed_in(&portal.app, "colleague@example.org").await, &mut Authenticator::new(7)).await;
+    let factors = services.admin.inspection().account(&"colleague").await.expect("an account").factors;
+    let approval_code = factors.iter().find_map(|factor| factor.approval_code.as_deref()).expect("a passkey");
+    let colleagues_passkey = &factors.last().expect("a passkey").id;
 
     let person = |page: &str| format!("/admin/people/person/{page}?id={grace}");
     let access = [("group", "interns"), ("everyone", "true"), ("level", "3"), ("enrol", "yes")];
@@ -177,27 +193,30 @@ async fn console_forms(journey: &mut Journey) {
     let radius =
         [("name", "SSH"), ("radius_clients", "192.0.2.7"), ("allow_missing_message_authenticator", "yes"), access[0]];
     let seed = "3132333435363738393031323334353637383932";
+    let [draft, group, key] = ["{draft}", "{group}", "{key}"].map(|name| portal.fill_in(name));
+    let PopulatedConsole { app, browser, .. } = &mut portal;
+    browser.console_passkey = None;
 
-    #[rustfmt::skip]
-    let cases = [
+    for case in [
         case("/admin/applications/new/openid-connect", "/forms/admin/applications/add-openid", &openid, ("redirect_uris", "chat")),
         case("/admin/applications/new/reverse-proxy", "/forms/admin/applications/add-proxy", &proxy, ("hosts", "a b/c")),
         case("/admin/applications/new/radius", "/forms/admin/applications/add-radius", &radius, ("radius_clients", "ssh")),
         case("/admin/applications/new/recipe?id=nextcloud", "/forms/admin/applications/add-from-recipe", &recipe, ("name", "wiki")),
-        case("/admin/applications/settings?id={wiki}", "/forms/admin/applications/change", &[("description", "Notes"), ("allow_http", "yes"), ("scope", "profile"), ("algorithm", "ES256"), ("url", "")], ("url", "wiki")),
-        case("/admin/applications/application?id={wiki}&tab=connection", "/forms/admin/applications/groups", &[("new_group", "staff"), ("new_name", "user")], ("new_name", "a,b")),
-        case("/admin/applications/review?{draft}", "/forms/admin/applications/access", &[("start", "date"), ("date", "2099-03-22"), ("remind", "yes")], ("date", "1999-03-22")),
+        case(&format!("/admin/applications/settings?id={wiki}"), "/forms/admin/applications/change", &[("description", "Notes"), ("allow_http", "yes"), ("scope", "profile"), ("algorithm", "ES256"), ("url", "")], ("url", "wiki")),
+        case(&format!("/admin/applications/application?id={wiki}&tab=connection"), "/forms/admin/applications/groups", &[("new_group", "staff"), ("new_name", "user")], ("new_name", "a,b")),
+        case(&format!("/admin/applications/review?{draft}"), "/forms/admin/applications/access", &[("start", "date"), ("date", "2099-03-22"), ("remind", "yes")], ("date", "1999-03-22")),
         case("/admin/groups/new", "/forms/admin/groups/create", &[("name", "sales"), ("description", "Upstairs")], ("name", "a b")),
-        case("/admin/groups/edit?id={group}", "/forms/admin/groups/change", &[("name", "trainees"), ("description", "Downstairs")], ("name", "sales")),
+        case(&format!("/admin/groups/edit?id={group}"), "/forms/admin/groups/change", &[("name", "trainees"), ("description", "Downstairs")], ("name", "sales")),
         case("/admin/people/invite", "/forms/admin/invitations/invite", &[("address", "new@example.org"), ("name", "New"), ("username", "newcomer"), ("groups", "staff"), ("end_date", "2099-03-22"), ("note", "Hello"), ("language", "fr")], ("end_date", "1999-03-22")),
         case("/admin/hardware-tokens/new", "/forms/admin/hardware-tokens/add", &[("serial", "TK3"), ("seed", seed), ("encoding", "hex"), ("kind", "hotp"), ("digits", "8")], ("seed", "not-a-seed")),
         case("/admin/hardware-tokens/assign", "/forms/admin/hardware-tokens/assign", &[("account", &grace), ("serial", "TK3")], ("serial", "")),
-        case("/admin/api-keys/email-codes?id={key}", "/forms/admin/api-keys/email-codes", &[("name", "Shop"), ("per_day", "500"), ("return_codes", "yes")], ("per_day", "many")),
+        case(&format!("/admin/api-keys/email-codes?id={key}"), "/forms/admin/api-keys/email-codes", &[("name", "Shop"), ("per_day", "500"), ("return_codes", "yes")], ("per_day", "many")),
         case("/admin/tokens/new", "/forms/admin/tokens/create", &[("name", "Reports"), ("scope", "audit:read"), ("scope", "accounts:read"), ("days", "90")], ("name", TOO_LONG)),
         case("/admin/settings", "/forms/admin/settings/test-email", &[("address", GRACE)], ("address", "grace")),
         case(&person("edit"), "/forms/admin/person/details", &[("name", "Grace"), ("address", "hopper@example.org")], ("address", ADA)),
         case(&person("end-date"), "/forms/admin/person/end-date", &[("end_date", "2099-03-22")], ("end_date", "1999-03-22")),
         case(&person("role"), "/forms/admin/person/role", &[("role", "auditor"), ("approval_code", "")], ("approval_code", "1A2B")),
+        case(&format!("/admin/people/person/approve-key?id={colleague}"), "/forms/admin/person/approve-key", &[("approval_code", approval_code)], ("approval_code", "1A2B")),
         case("/admin/people/release", "/forms/admin/release-address", &[("address", GRACE)], ("address", "nobody@example.org")),
         case("/account/profile", "/forms/account/name", &[("display_name", "Ada")], ("display_name", TOO_LONG)),
         case(&format!("/account/rename?factor={passkey}"), "/forms/account/rename", &[("name", "Blue")], ("name", TOO_LONG)),
@@ -205,25 +224,24 @@ async fn console_forms(journey: &mut Journey) {
         case("/account/app-password", "/forms/account/app-password", &[("name", "Calendar"), ("lifetime", "30")], ("name", TOO_LONG)),
         case("/api-keys", "/forms/api-keys/create", &[("name", "Reports")], ("name", TOO_LONG)),
         case("/account/address", "/forms/account/address/send", &[("address", "lovelace@example.org")], ("address", "ada")),
-    ];
-    let pages: Vec<String> = cases.iter().map(|case| portal.fill_in(case.page).replace("{wiki}", &wiki)).collect();
-    let hand_over = portal.fill_in("/admin/api-keys/hand-over?id={key}");
-    let PopulatedConsole { app, browser, .. } = &mut portal;
-    browser.console_passkey = None;
-    for (case, page) in cases.into_iter().zip(&pages) {
-        journey.confirm(app, browser, &mut admin_key(), Case { page, ..case }).await;
+    ] {
+        journey.confirm(app, browser, &mut admin_key(), case).await;
     }
 
     // Nothing that these forms offer can be wrong, so the mistake is in a hidden field.
     let recipient = [("account", colleague.as_str())];
-    #[rustfmt::skip]
-    let cases = [
+    for case in [
         case(&person("groups"), "/forms/admin/person/groups", &[("group", "sales"), ("shown", "staff")], ("shown", "a b")),
-        case(&hand_over, "/forms/admin/api-keys/hand-over", &recipient, ("account", "")),
-    ];
-    for case in cases {
+        case(&format!("/admin/people/person/recovery-link?id={colleague}"), "/forms/admin/person/recover", &[("lost", colleagues_passkey), ("id", &colleague)], ("id", &format!("{colleague} "))),
+        case(&format!("/admin/people/change?action=add-group&person={colleague}"), "/forms/admin/people/change", &[("to", "sales"), ("people", &colleague)], ("people", "x")),
+        case(&format!("/admin/api-keys/hand-over?id={key}"), "/forms/admin/api-keys/hand-over", &recipient, ("account", "")),
+    ] {
         journey.confirm(app, browser, &mut admin_key(), case).await;
     }
+
+    let import = [("groups", "sales"), ("file", "email\nzoe@example.org")];
+    let preview = case("/admin/people/import", "/forms/admin/invitations/preview", &import, ("file", "email\nzoe@"));
+    journey.complete(browser, preview).await;
 }
 
 async fn visitor_forms(journey: &mut Journey) {
@@ -246,8 +264,22 @@ async fn visitor_forms(journey: &mut Journey) {
     let mut browser = visitor(&app).await;
     enrol_totp(&app, &mut browser).await;
     journey.complete(&mut browser, case("/totp", "/forms/totp/rename", &[("name", "Blue")], ("name", TOO_LONG))).await;
-    let save = case("/account/keep", "/forms/account/keep/send", &[("address", GRACE)], ("address", "grace"));
-    journey.complete(&mut browser, save).await;
+    let token = enrol_hotp(&mut browser).await;
+    journey.complete(&mut browser, case("/hotp", "/forms/hotp/rename", &[("name", "Grey")], ("name", TOO_LONG))).await;
+    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+    let answer = Authenticator::new(3).create(&options, &browser.origin, |_| {}).to_string();
+    let inputs = [("name", "Green"), ("answer", answer.as_str())];
+    journey.complete(&mut browser, case("/passkeys", "/forms/passkeys/register", &inputs, ("name", TOO_LONG))).await;
+
+    let send = case("/account/keep", "/forms/account/keep/send", &[("address", GRACE)], ("address", "grace"));
+    journey.complete(&mut browser, send).await;
+    browser.post_form("/forms/account/keep/check", &[("code", &wait_for_code(&app, GRACE, 0).await)]).await;
+    let inputs = [("keep", token.id.as_str()), ("shown_address", GRACE)];
+    let page = browser.open("/account/keep").await;
+    submit(&mut browser, &page, forms::KEEP, &[inputs[0], ("shown_address", ADA)]).await;
+    let page = browser.open("/account/keep").await;
+    assert_filled_in(&page, forms::KEEP, &inputs);
+    journey.0.insert(forms::KEEP.to_owned());
 
     let mut browser = app.browser();
     browser.open(&issue_link(&app).await).await;
@@ -257,12 +289,43 @@ async fn visitor_forms(journey: &mut Journey) {
 
 async fn sign_in_forms(journey: &mut Journey) {
     let app = TestApp::open(Backend::Embedded).await;
-    let owner = Owner::sign_up(&app, ADA).await;
-    let mut browser = pending_sign_in(&app, ADA).await;
-    let code = owner.next_code(&app);
-    let inputs = [("trust", "yes"), ("code", code.as_str())];
-    let wrong = owner.phone.wrong_code_at(app.unix_time());
-    journey.complete(&mut browser, case("/sign-in", "/forms/sign-in/totp", &inputs, ("code", &wrong))).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let token = enrol_hotp(&mut owner.browser).await;
+    let mut key = Authenticator::new(1);
+    add_key(&mut owner.browser, &mut key).await;
+
+    for kind in ["totp", "hotp", "security-key"] {
+        app.advance(30);
+        let mut browser = pending_sign_in(&app, ADA).await;
+        let (field, answer, wrong) = match kind {
+            "totp" => ("code", owner.next_code(&app), owner.phone.wrong_code_at(app.unix_time())),
+            "hotp" => ("code", token.next_code.clone(), "1234567".to_owned()),
+            _ => {
+                let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+                ("answer", key.get(&options, &browser.origin, |_| {}).to_string(), "not-an-answer".to_owned())
+            }
+        };
+        let (page, form) = (format!("/sign-in?with={kind}"), format!("/forms/sign-in/{kind}"));
+        journey
+            .complete(&mut browser, case(&page, &form, &[("trust", "yes"), (field, &answer)], (field, &wrong)))
+            .await;
+    }
+
+    // A passkey that is added after signing in with a code waits for the approval of the first one.
+    app.advance(30);
+    add_key(&mut owner.sign_in_again(&app, ADA).await, &mut Authenticator::new(4)).await;
+    let factors = app.services().admin.inspection().account(&ADA).await.expect("an account").factors;
+    let inputs = [("approval_code", factors.last().and_then(|it| it.approval_code.as_deref()).expect("a passkey"))];
+    let approve = case(SECURITY, "/forms/account/approve-key", &inputs, ("approval_code", "1A2B"));
+    journey.confirm(&app, &mut owner.browser, &mut key, approve).await;
+
+    let before = codes_sent_to(&app, "lovelace@example.org").len();
+    owner.browser.post_form(forms::ADDRESS_SEND, &[("address", "lovelace@example.org")]).await;
+    let code = wait_for_code(&app, "lovelace@example.org", before).await;
+    owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &code)]).await;
+    let release =
+        case("/account/release-address", "/forms/account/release-address", &[("address", ADA)], ("address", "ada"));
+    journey.confirm(&app, &mut owner.browser, &mut key, release).await;
 
     let mut browser = signed_in(&app, GRACE).await;
     let mut key = Authenticator::new(2);
@@ -270,4 +333,56 @@ async fn sign_in_forms(journey: &mut Journey) {
     let inputs = [("release", "yes"), ("address", GRACE)];
     let delete = case("/account/delete", "/forms/account/delete", &inputs, ("address", "grace@example.org"));
     journey.confirm(&app, &mut browser, &mut key, delete).await;
+}
+
+async fn recovery_forms(journey: &mut Journey) {
+    let app = TestApp::open(Backend::Embedded).await;
+    Owner::sign_up(&app, ADA).await;
+    let link = app.services().admin.accounts().issue_recovery_link(&ADA).await.expect("a link");
+    app.advance(30);
+
+    let mut browser = pending_sign_in(&app, ADA).await;
+    let inputs = [("access_code", link.code.expose().as_str())];
+    let access = case("/sign-in", "/forms/sign-in/access-code", &inputs, ("access_code", "AAAA"));
+    journey.complete(&mut browser, access).await;
+
+    // Ticking both is the mistake.
+    let page = browser.open("/sign-in").await;
+    let lost = page.attribute("[name=lost]", "value").expect("a method");
+    let inputs = [("lost", lost.as_str())];
+    journey.complete(&mut browser, case("/sign-in", "/forms/sign-in/review", &inputs, ("all_mine", "yes"))).await;
+}
+
+async fn api_key_forms(journey: &mut Journey) {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = verified_visitor(&app, ADA).await;
+    let (old_key, old_secret) = activate_new_key(&app, &mut browser, ADA).await;
+    let (key, secret) = activate_new_key(&app, &mut browser, ADA).await;
+    let inactive = request_key(&app, &mut browser, ADA).await;
+
+    let rotation = [("old_key", &*old_key), ("old_secret", &old_secret), ("new_key", &key), ("new_secret", &secret)];
+    for case in [
+        case("/api-keys", "/forms/api-keys/activate", &[("key", &inactive)], ("key", "short")),
+        case("/api-keys/rotate", "/forms/api-keys/rotate", &rotation, ("new_key", "short")),
+        case(
+            "/api-keys/disable-by-secret",
+            "/forms/api-keys/disable-by-secret",
+            &[("key", &key), ("secret", &secret)],
+            ("key", "short"),
+        ),
+    ] {
+        journey.complete(&mut browser, case).await;
+    }
+}
+
+struct Token {
+    id: String,
+    next_code: String,
+}
+
+async fn enrol_hotp(browser: &mut Browser) -> Token {
+    let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
+    let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
+    browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await.expect(200);
+    Token { id: enrolment["id"].as_str().expect("an id").to_owned(), next_code: token.hotp_code(token.counter() + 1) }
 }

@@ -6,7 +6,7 @@ use std::process::Stdio;
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::RedisServer;
 
-use super::{Installation, mode};
+use super::{Installation, mode, succeed};
 
 const OTHER_KEY: &str = "CAgICAgICAgICAgICAgICAgICAgICAgICAgICAgICAg=";
 
@@ -63,6 +63,18 @@ async fn existing_store_needs_its_own_key() {
     installation.write("saved.key", MASTER_KEY);
     installation.init(&[data_dir, ("--master-key-file", "saved.key")]);
     assert_eq!(installation.read("master.key").trim(), MASTER_KEY);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn operator_who_brings_a_master_key_is_told_to_restore_before_starting() {
+    let installation = Installation::new().await;
+    installation.write("saved.key", MASTER_KEY);
+
+    let output = succeed(&mut installation.command(&[("--master-key-file", "saved.key")]));
+
+    let restore = output.find(" restore BACKUP").expect(&output);
+    assert!(restore < output.find(" serve").expect(&output), "{output}");
+    assert!(!succeed(&mut Installation::new().await.command(&[])).contains("restore"));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_admin::AccountSummary;
 use postern_applications::Warning;
-use postern_management::{AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact};
+use postern_management::{AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, ConnectionKind, Impact};
 
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};
@@ -41,6 +41,16 @@ impl Review {
 
     pub const fn raises_level(&self) -> bool {
         self.after.level > self.before.level
+    }
+
+    fn uses_radius(&self) -> bool {
+        self.after.connection == ConnectionKind::Radius
+    }
+
+    /// Returns whether a reminder would help the people who lack a factor. It asks for any second factor, which is not
+    /// enough for RADIUS.
+    pub fn can_remind(&self) -> bool {
+        !self.uses_radius() && !holds_emails()
     }
 }
 
@@ -110,7 +120,8 @@ fn settings(review: &Review) -> Option<AnyView> {
     (!facts.is_empty()).then(|| view! { <Panel is_padded=true>{fact_list(facts)}{at_once}</Panel> }.into_any())
 }
 
-fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
+fn readiness(review: &Review) -> Option<AnyView> {
+    let impact = &review.impact;
     let ready = impact.ready;
     let lacking = impact.need_factor.total;
     if lacking == 0 {
@@ -125,7 +136,11 @@ fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
     ];
     let total = ready + lacking;
     let heading = t_count!("console-access-readiness", count = ready, total = i18n::number(total));
-    let text = t!("console-access-would-be-asked", count = i18n::number(lacking), level = level);
+    let text = if review.uses_radius() {
+        t!("console-access-would-be-asked", "radius", count = i18n::number(lacking))
+    } else {
+        t!("console-access-would-be-asked", count = i18n::number(lacking), level = level)
+    };
     let invited = uncounted(impact.invited).map(hint_line);
 
     let panel = view! {
@@ -141,10 +156,15 @@ fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
 /// an email code.
 pub fn people(review: &Review, now: Timestamp) -> AnyView {
     let impact = &review.impact;
+    let lacking = if review.uses_radius() {
+        t!("console-access-lacking", "radius")
+    } else {
+        t!("console-access-lacking", level = impact.needed_level)
+    };
     let lists = [
         (t!("console-access-lose"), &impact.lose_access),
         (t!("console-access-gain"), &impact.gain_access),
-        (t!("console-access-lacking", level = impact.needed_level), &impact.need_factor),
+        (lacking, &impact.need_factor),
         (t!("console-access-email-code"), &impact.may_need_email_code),
     ];
     let lists = lists.into_iter().filter(|(_, people)| people.total > 0);

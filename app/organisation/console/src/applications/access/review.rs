@@ -165,7 +165,7 @@ fn start_fields(frame: &Frame, review: &Review) -> AnyView {
 fn remind_field(review: &Review) -> Option<AnyView> {
     let people = &review.impact.need_factor;
     let label = match people.items.len() {
-        0 => return None,
+        count if count == 0 || !review.can_remind() => return None,
         count if count < people.total => t!("console-access-remind-first", count = count),
         count => t_count!("console-access-remind", count = count),
     };

@@ -5,6 +5,7 @@ use postern_core::model::Language;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::admission::Invitee;
 use postern_management::{AffectedPeople, Impact};
+use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
 use super::setup::{CAROL, add, change_wiki, fields, group, member, portal};
@@ -65,6 +66,22 @@ async fn change_of_who_lists_those_who_lose_and_gain_access() {
     assert_eq!(affected(&impact), ["ada.byron ida", "", ""]);
     assert_eq!(change_wiki(&app, json!({ "who": ["group:it"] })).await.done().impact, impact);
     assert_eq!(affected(&preview(&app, json!({ "who": ["@example.org"] })).await), ["bob", "", "ada.byron ida"]);
+}
+
+#[tokio::test]
+async fn passkey_does_not_make_anybody_ready_for_radius() {
+    let app = organisation().await;
+    let dora = member(&app, "dora@example.org", &[]).await;
+    dora.enrol_totp().await;
+    dora.register(&mut Authenticator::new(2)).await;
+    let applications = app.portal.organisation.management.applications();
+    let ssh = json!({ "name": "SSH", "radius_clients": ["192.0.2.1"], "who": [BOB] });
+    applications.register(&fields(ssh)).await.done();
+
+    let impact = applications.preview_change("SSH", &fields(json!({ "who": ["everyone"] }))).await.done().impact;
+
+    assert_eq!(affected(&impact)[1], "ada.byron carol");
+    assert_eq!(impact.ready, 2, "Bob and Dora");
 }
 
 #[tokio::test]
