@@ -73,6 +73,7 @@ pub async fn with_key(app: &TestApp) -> (Visitor, Authenticator) {
 pub async fn with_recovery_codes(app: &TestApp) -> (Visitor, Phone, Vec<String>) {
     let (ada, phone) = with_totp(app).await;
     let set = app.portal.recovery_codes.generate(&ada.signed_in()).await.done();
+    app.portal.recovery_codes.mark_saved(&ada.signed_in()).await.done();
     (ada, phone, plain_codes(&set))
 }
 

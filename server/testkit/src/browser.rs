@@ -110,10 +110,11 @@ impl Browser {
 
         let asks_for_passkey =
             response.path.starts_with("/forms/admin/") && response.location().is_some_and(|url| url == "/step-up");
-        match self.console_passkey.clone().filter(|_| asks_for_passkey) {
-            Some(mut passkey) => Box::pin(self.answer_step_up(&mut passkey)).await,
-            None => response,
-        }
+        // Answer only once, so that a test sees it if the form asks again.
+        let Some(passkey) = self.console_passkey.take_if(|_| asks_for_passkey) else { return response };
+        let response = Box::pin(self.answer_step_up(&mut passkey.clone())).await;
+        self.console_passkey = Some(passkey);
+        response
     }
 
     /// Verifies `passkey` on the step-up page, and returns the answer of the form that has waited for it.

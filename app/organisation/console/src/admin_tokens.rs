@@ -6,6 +6,7 @@ use postern_web::ui::path::API_REFERENCE;
 use strum::VariantArray as _;
 
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const LIST: Page = Page::ADMIN_TOKENS;
 const NEW: Page = paths::NEW_ADMIN_TOKEN;

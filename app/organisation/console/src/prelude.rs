@@ -6,5 +6,4 @@ pub(crate) use postern_management::Management;
 pub(crate) use postern_web::ui::prelude::*;
 
 pub(crate) use crate::components::*;
-pub(crate) use crate::trial::tried_form;
 pub(crate) use crate::{Console, Frame, done, paths, requested_id};

@@ -10,7 +10,6 @@ use postern_applications::{PathRuleFields, RemoteUser};
 use postern_identity::audit::{Action, AuditEvent, AuditValue, Trial};
 use postern_web::ui::FormRoute;
 
-use crate::applications::{after_last_use, age, member_label, remote_user_label};
 use crate::audit::{plain_sentence, value_text};
 use crate::prelude::*;
 
@@ -30,7 +29,12 @@ pub async fn describe_trial(admin: &Management) -> UiResult<ActionSummary> {
         if index > 0 {
             summary = summary.detail(t!("console-trial", "also"), names.sentence(event));
         }
-        for values in event.values.chunk_by(|left, right| left.name == right.name) {
+        // An empty list leaves no value in the event.
+        if event.action == Action::ApplicationRegistered && event.values.iter().all(|value| value.name != "who") {
+            summary = summary.detail(label("who"), t!("console-access-nobody"));
+        }
+        let settings = event.values.chunk_by(|left, right| left.name == right.name);
+        for values in settings.sorted_by_key(|values| rank(&values[0].name)) {
             let lines = values.iter().flat_map(|value| names.lines(value, event)).join("\n");
             summary = summary.detail(label(&values[0].name), lines);
         }
@@ -145,6 +149,12 @@ fn account_ids(events: &[AuditEvent]) -> Vec<String> {
 fn members_in(text: &str) -> Vec<String> {
     serde_json::from_str(text)
         .map_or_else(|_| vec![text.to_owned()], |rule: PathRuleFields| rule.who.unwrap_or_default())
+}
+
+/// Puts the settings that decide who gets in before the others.
+fn rank(name: &str) -> usize {
+    const FIRST: [&str; 5] = ["name", "who", "level", "fresh", "paths"];
+    FIRST.iter().position(|first| name.starts_with(first)).unwrap_or(FIRST.len())
 }
 
 fn within(secs: u64) -> String {

@@ -4,6 +4,7 @@ use std::str::FromStr;
 
 use postern_applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
 use postern_core::engine::{ProductRefusal, UseCaseError};
+use postern_core::metrics::best_effort;
 use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
 use postern_core::rules::limits::MAX_APPS;
 use postern_identity::i18n::time::day_and_time;
@@ -16,7 +17,7 @@ use postern_web::ui::FlashRefusal;
 use serde::{Deserialize, Serialize};
 
 use crate::field::Field;
-use crate::import_report::{FileProblems, Interruption};
+use crate::import_report::{FileProblems, MAX_PROBLEMS, first_entries};
 use crate::limits::{MAX_APPLICATIONS, MAX_GROUPS};
 use crate::problems;
 
@@ -415,6 +416,48 @@ impl AdminRefusal {
             Self::UserNameTaken => (problems::USER_NAME_TAKEN, t!("import-name-taken")),
             Self::EndDateWithRole => (BAD_SETTING, t!("admin-refusal-end-date", "role")),
         })
+    }
+}
+
+/// How far a list got before an outage or a concurrent change stopped it. Its entries are stored in order, each in a
+/// commit of its own.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Interruption {
+    done: Vec<String>,
+    stopped_at: String,
+    not_done: Vec<String>,
+    /// Why the entry `stopped_at` was refused. `None` after an outage, which leaves it open whether that entry was
+    /// stored.
+    pub refusal: Option<AdminRefusal>,
+}
+
+impl Interruption {
+    /// Returns the error for a list whose entry number `index` has failed with `error`. `names` names all the entries.
+    /// The error of the first entry is returned unchanged, because nothing has been done yet.
+    pub fn error_at(index: usize, names: &[String], error: AdminError) -> AdminError {
+        if index == 0 {
+            return error;
+        }
+        let list = |names: &[String]| first_entries(names.iter().cloned(), MAX_PROBLEMS);
+        let interruption = Self {
+            done: list(&names[..index]),
+            stopped_at: names[index].clone(),
+            not_done: list(&names[index + 1..]),
+            refusal: best_effort("rest of a list", error.into_refusal()),
+        };
+        AdminRefusal::Interrupted(Box::new(interruption)).into()
+    }
+
+    fn lines(&self) -> Vec<String> {
+        let unknown = || t!("admin-refusal-interrupted", "outage", entry = self.stopped_at.as_str());
+        let mut lines = vec![
+            self.refusal.as_ref().map_or_else(unknown, AdminRefusal::message),
+            t!("admin-refusal-interrupted", "done", entries = self.done.join(", ")),
+        ];
+        if !self.not_done.is_empty() {
+            lines.push(t!("admin-refusal-interrupted", "not-done", entries = self.not_done.join(", ")));
+        }
+        lines
     }
 }
 

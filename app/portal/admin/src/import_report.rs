@@ -1,13 +1,10 @@
 //! Describes what an import has refused or left out.
 
-use postern_core::metrics::best_effort;
 use postern_identity::import::FileProblem;
 use serde::{Deserialize, Serialize};
 
-use crate::error::{AdminError, AdminRefusal};
-
 /// How many problems of a file are reported.
-const MAX_PROBLEMS: usize = 40;
+pub(crate) const MAX_PROBLEMS: usize = 40;
 
 /// Why a file was refused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,48 +25,6 @@ impl FileProblems {
     pub fn lines(&self) -> Vec<String> {
         let more = (self.more > 0).then(|| t!("import-more-problems", count = self.more));
         self.listed.iter().map(ToString::to_string).chain(more).collect()
-    }
-}
-
-/// How far a list got before an outage or a concurrent change stopped it. Its entries are stored in order, each in a
-/// commit of its own.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Interruption {
-    done: Vec<String>,
-    pub(crate) stopped_at: String,
-    not_done: Vec<String>,
-    /// Why the entry `stopped_at` was refused. `None` after an outage, which leaves it open whether that entry was
-    /// stored.
-    pub refusal: Option<AdminRefusal>,
-}
-
-impl Interruption {
-    /// Returns the error for a list whose entry number `index` has failed with `error`. `names` names all the entries.
-    /// The error of the first entry is returned unchanged, because nothing has been done yet.
-    pub fn error_at(index: usize, names: &[String], error: AdminError) -> AdminError {
-        if index == 0 {
-            return error;
-        }
-        let list = |names: &[String]| first_entries(names.iter().cloned(), MAX_PROBLEMS);
-        let interruption = Self {
-            done: list(&names[..index]),
-            stopped_at: names[index].clone(),
-            not_done: list(&names[index + 1..]),
-            refusal: best_effort("rest of a list", error.into_refusal()),
-        };
-        AdminRefusal::Interrupted(Box::new(interruption)).into()
-    }
-
-    pub(crate) fn lines(&self) -> Vec<String> {
-        let unknown = || t!("admin-refusal-interrupted", "outage", entry = self.stopped_at.as_str());
-        let mut lines = vec![
-            self.refusal.as_ref().map_or_else(unknown, AdminRefusal::message),
-            t!("admin-refusal-interrupted", "done", entries = self.done.join(", ")),
-        ];
-        if !self.not_done.is_empty() {
-            lines.push(t!("admin-refusal-interrupted", "not-done", entries = self.not_done.join(", ")));
-        }
-        lines
     }
 }
 

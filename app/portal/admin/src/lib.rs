@@ -65,9 +65,9 @@ pub use api_keys::{ApiKeyFilter, ApiKeyService, ApiKeyStatus, ApiKeyView};
 pub use audit::{AuditChoices, AuditEntry, AuditQuery, AuditService, ExportFormat, NamedApplication};
 pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Losses, Person, Reason, SignInMethod};
 pub use end_date::{parse_end_date, parse_end_date_or_never};
-pub use error::{AdminError, AdminRefusal, Result, parse};
+pub use error::{AdminError, AdminRefusal, Interruption, Result, parse};
 pub use field::Field;
-pub use import_report::{FileProblems, Interruption, first_entries};
+pub use import_report::{FileProblems, first_entries};
 pub use inspection::{
     AccountPage, AccountQuery, AccountSummary, AccountView, AdminTokenView, DisabledBy, EmailStatus, EventView,
     FactorView, InspectionService, LastEmail, SessionView,

@@ -58,7 +58,8 @@ async fn deletion_leaves_only_rate_limits_tombstones_and_audit_events() {
         remaining.into_iter().partition(|name| name.starts_with("news/"));
 
     // `deletions` is a tombstone that stops a backup restore from recreating the account.
-    let limits = ["beginnings", "challenges", "deletions", "guesses", "recovery-renewals", "sends"].map(str::to_owned);
+    let limits = ["address-sends", "beginnings", "challenges", "deletions", "guesses", "recovery-renewals", "sends"]
+        .map(str::to_owned);
     assert_eq!(remaining, BTreeSet::from(limits));
     assert!(!notifications.is_empty(), "notification rate limits remain");
     assert!(!ada.has_valid_session().await && !other.has_valid_session().await);

@@ -22,6 +22,7 @@ const NOT_DATA: [&str; 3] = ["Result<", "Error<", "dyn "];
 /// The types that only flash messages hold. They need no migration, because an unreadable message is dropped.
 const MESSAGE_TYPES: &[&str] = &[
     "AccountOutcome",
+    "AccountRefusal",
     "AddressError",
     "AdminRefusal",
     "BulkReport",
@@ -35,6 +36,7 @@ const MESSAGE_TYPES: &[&str] = &[
     "FlashMessage",
     "FormRefusal",
     "Hint",
+    "Interruption",
     "InvalidField",
     "InvalidIcon",
     "KeyOutcome",

@@ -255,7 +255,7 @@ async fn recovery_code_notification_states_remaining_count() {
 }
 
 #[tokio::test]
-async fn restoring_an_address_with_a_recovery_code_sends_one_email_to_each_address() {
+async fn restoring_an_address_with_a_recovery_code_tells_both_addresses() {
     let app = TestApp::open().await;
     let (intruder, _, codes) = with_recovery_codes(&app).await;
     intruder.change_address(BOB).await;
@@ -267,9 +267,10 @@ async fn restoring_an_address_with_a_recovery_code_sends_one_email_to_each_addre
 
     let emails = app.notifications_sent_by(async { ada.submit_factor(&recovery(&codes[0])).await.done() }).await;
     let to: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
-    assert_eq!(to, [BOB, ADA]);
+    assert_eq!(to, [BOB, ADA, ADA]);
     assert_mentions(&ada, &emails[0], &["The email address of your account was changed back"]);
-    assert_mentions(&ada, &emails[1], &["A recovery code was used"]);
+    assert_mentions(&ada, &emails[1], &["The email address of your account was changed back"]);
+    assert_mentions(&ada, &emails[2], &["A recovery code was used"]);
 }
 
 #[tokio::test]

@@ -146,13 +146,14 @@ async fn security_key_satisfies_step_up() {
 async fn user_must_have_authenticated_recently_to_finish_registering_a_passkey() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    app.advance(STEP_UP_WINDOW);
+    let time_to_finish = std::time::Duration::from_mins(2);
+    app.advance(STEP_UP_WINDOW.saturating_sub(time_to_finish));
     let options = app.portal.passkeys.begin_registration(&ada.context, None).await.done();
     let options = serde_json::to_value(options).expect("JSON");
     let response = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
     let response = passkey::RegistrationResponse::parse(&response).expect("a valid response");
 
-    app.advance(MILLISECOND);
+    app.advance(time_to_finish + MILLISECOND);
     let late = app.portal.passkeys.finish_registration(&ada.context, &response, None).await;
 
     assert_eq!(late.refusal(), step_up_refusal(&[EMAIL]));

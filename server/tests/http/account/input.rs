@@ -162,7 +162,7 @@ on_each_store! {
             let rename = [("factor", factor), ("name", "Mine")];
             for (path, fields) in [(forms::RENAME, rename.as_slice()), (forms::REMOVE, &rename[..1]), (forms::SIGN_OUT_DEVICE, &[("device", session)])] {
                 let response = grace.browser.post_form(path, fields).await;
-                let location = response.location();
+                let location = response.location().map(|url| url.replace(factor, ""));
                 let page = grace.browser.follow(response).await;
                 outcome.push((location, page.status, page.flash_message(), page.text().replace(factor, "")));
             }

@@ -80,7 +80,6 @@ on_each_store! {
         let page = owner.browser.follow(rejected).await;
         app.advance(STALE_SECS);
 
-        let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", "12345")]).await;
         let text = pass_step_up(&app, &mut owner, &page).await.text();
         assert!(text.contains("Your request has expired."), "{text}");
     }

@@ -5,6 +5,7 @@ use postern_core::model::EmailPermissionError::PerDay;
 
 use super::description::key_summary;
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::API_KEY_EMAIL_CODES;
 

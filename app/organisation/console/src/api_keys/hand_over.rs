@@ -4,6 +4,7 @@ use postern_admin::{AccountPage, ApiKeyView};
 
 use super::description::key_summary;
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::HAND_OVER_API_KEY;
 

@@ -4,7 +4,7 @@ use postern_admin::{ApiKeyStatus, ApiKeyView};
 use postern_core::model::SuspensionCause::{Deletion, ForgottenAddress, Report};
 
 use crate::prelude::*;
-use crate::trial::describe_trial;
+use crate::trial::{describe_trial, tried_form};
 
 const LIST: Page = paths::API_KEYS;
 

@@ -1,15 +1,13 @@
 //! The fields of the forms that add an application and change its settings.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use postern_applications::{Algorithm, ApplicationFields, MAX_ENTRIES, MAX_URI_LEN, RemoteUser, Scope};
-use postern_identity::i18n::time;
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
 use super::baseline::Baseline;
-use crate::components::{Checkbox, CheckboxChip, Fieldset, Select, hint_line};
+use crate::components::{Checkbox, CheckboxChip, Fieldset, Select, after_last_use, hint_line, remote_user_label};
 
 /// The lifetimes of refresh tokens that the form offers, in hours. It also offers the saved value.
 const REFRESH_LIFETIME_HOURS: [u64; 8] = [1, 8, 24, 7 * 24, 30 * 24, 90 * 24, 180 * 24, 365 * 24];
@@ -207,19 +205,6 @@ impl<'a> Fields<'a> {
         let chosen = self.saved.algorithm.clone().unwrap_or_default();
         view! { <Select field label=t!("console-app-algorithm") options chosen /> }.into_any()
     }
-}
-
-pub fn remote_user_label(choice: RemoteUser) -> String {
-    match choice {
-        RemoteUser::Id => t!("console-app-remote-user", "id"),
-        RemoteUser::Email => t!("console-email-address"),
-        RemoteUser::UserName => t!("account-user-name"),
-    }
-}
-
-/// Formats the lifetime of refresh tokens.
-pub fn after_last_use(secs: u64) -> String {
-    t!("console-app-refresh-lifetime", "value", period = time::period(Duration::from_secs(secs)))
 }
 
 fn optional(label: &str) -> String {

@@ -5,6 +5,7 @@ use postern_management::ApplicationView;
 
 use super::page::{Tab, parents};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::APPLICATION_ICON;
 

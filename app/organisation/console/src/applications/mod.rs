@@ -44,9 +44,6 @@ mod tabs;
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;
 
-pub(super) use access::{age, member_label};
-pub(super) use fields::{after_last_use, remote_user_label};
-
 use axum::Router;
 
 use crate::Console;

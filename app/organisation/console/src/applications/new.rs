@@ -9,6 +9,7 @@ use super::fields::{Fields, entries, host_entries};
 use super::page::Tab;
 use super::secrets::show_credentials;
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const CHOICE: Page = paths::NEW_APPLICATION;
 const PROXY: Page = paths::NEW_PROXY_APPLICATION;

@@ -8,6 +8,7 @@ use super::access::{initial_fields, parse_initial_fields};
 use super::fields::Fields;
 use super::new::{add_form, form_view, register_and_show_secret};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 

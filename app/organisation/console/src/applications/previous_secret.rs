@@ -2,6 +2,7 @@
 //! has time to update the application.
 
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 pub fn routes() -> Router<Console> {
     tried_form::<RemovePreviousSecret>(paths::APPLICATION).into()

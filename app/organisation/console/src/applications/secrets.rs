@@ -8,6 +8,7 @@ use super::page::{self, Tab};
 use super::radius;
 use super::recipe::AppliedRecipe;
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 pub fn routes() -> Router<Console> {
     tried_form::<ReplaceSecret>(paths::APPLICATION).into()

@@ -7,6 +7,7 @@ use strum::IntoEnumIterator as _;
 use super::baseline::Baseline;
 use super::page::{Tab, can_change};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 pub fn routes() -> Router<Console> {
     Router::new().merge(tried_form::<SendGroups>(paths::APPLICATION))

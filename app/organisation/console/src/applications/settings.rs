@@ -6,10 +6,11 @@ use postern_applications::{ApplicationFields, InvalidField, RemoteUser, Source};
 use postern_management::{ApplicationView, ConnectionKind};
 
 use super::baseline::Baseline;
-use super::fields::{Fields, after_last_use, entries, host_entries, remote_user_label, words};
+use super::fields::{Fields, entries, host_entries, words};
 use super::new::client_type;
 use super::page::{self, Tab, can_change};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
 

@@ -71,7 +71,7 @@ async fn confirm_changes(digest: Text) -> UiResult {
 async fn summarize_confirmation(admin: Management, form: ConfirmChanges) -> UiResult<ActionSummary> {
     let report =
         admin.directory().report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
-    let report = report.ok_or(AdminRefusal::Invalid(Field::Digest))?;
+    let report = report.ok_or(AdminRefusal::ChangedSincePreview)?;
     let summary = directory_summary(&admin, confirmation_label(&report))?
         .detail(t!("console-directory-changes"), counts_in_words(report.counts.waiting));
     Ok(if takes_access_away(&report) { summary.destructive() } else { summary })

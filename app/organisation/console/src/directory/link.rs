@@ -73,7 +73,7 @@ async fn link_entry(entry: Text, address: Text) -> UiResult {
 
 async fn summarize(admin: Management, form: LinkEntry) -> UiResult<ActionSummary> {
     let candidate = Candidate::find(&admin, form.entry.text(), form.address.text()).await?;
-    let candidate = candidate.ok_or(AdminRefusal::Invalid(Field::Entry))?;
+    let candidate = candidate.ok_or(AdminRefusal::ChangedSincePreview)?;
     Ok(ActionSummary::new(t!("console-directory-link"))
         .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)
         .detail(t!("console-directory-link", "account"), candidate.describe_account()))

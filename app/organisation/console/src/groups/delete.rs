@@ -5,6 +5,7 @@ use postern_management::{GroupDetails, GroupView};
 
 use super::{application_list, explain_in_file, members_of, parents, requested_group};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::DELETE_GROUP;
 

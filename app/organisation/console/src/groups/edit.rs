@@ -4,6 +4,7 @@ use postern_management::{GroupDetails, GroupFields};
 
 use super::{explain_in_file, parents, requested_group};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const NEW: Page = paths::NEW_GROUP;
 const EDIT: Page = paths::EDIT_GROUP;

@@ -5,6 +5,7 @@ use postern_management::{SeedEncoding, SeedFields, SeedFile};
 
 use crate::prelude::*;
 use crate::refusal::invalid_setting;
+use crate::trial::tried_form;
 use crate::{IMPORT_SUMMARY_LIMIT, interruption};
 
 const LIST: Page = paths::HARDWARE_TOKENS;

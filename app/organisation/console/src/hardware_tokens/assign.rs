@@ -6,6 +6,7 @@ use postern_identity::people::AccountStatus;
 use postern_management::{InventoryToken, TokenFilter};
 
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::ASSIGN_TOKEN;
 

@@ -4,6 +4,7 @@ use postern_management::TokenAssignee;
 
 use crate::prelude::*;
 use crate::require_to_change;
+use crate::trial::tried_form;
 
 const LIST: Page = paths::HARDWARE_TOKENS;
 const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;

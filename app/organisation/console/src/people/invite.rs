@@ -137,7 +137,7 @@ fn describe(invitees: &[Invitee], report: &InvitationReport) -> String {
 }
 
 async fn summarize(admin: Management, form: Invite) -> UiResult<ActionSummary> {
-    let preview = admin.invitations().preview_list(read_form(&admin, &form)?).await?;
+    let preview = admin.invitations().preview_list(read_form(&admin, &form)?).await.map_err(|it| locate(it, &form))?;
     Ok(summarize_preview(&preview).detail(t!("console-invite-note"), form.note.text()))
 }
 

@@ -1,6 +1,7 @@
 //! Releases a reserved email address, which belonged to an account in the past, so that a new account can use it.
 
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::RELEASE_ADDRESS;
 

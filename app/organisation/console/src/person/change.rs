@@ -7,6 +7,7 @@ use super::actions::{is_offered, label, report};
 use super::context::{PersonContext, changed};
 use crate::prelude::*;
 use crate::require_to_change;
+use crate::trial::tried_form;
 
 pub fn routes() -> Router<Console> {
     Router::new().merge(tried_form::<ChangePerson>(paths::PERSON))

@@ -5,6 +5,7 @@ use postern_identity::people::LifecycleState;
 
 use super::context::{PersonContext, Subpage, changed};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::PERSON_DETAILS;
 

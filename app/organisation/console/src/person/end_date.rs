@@ -10,6 +10,7 @@ use postern_identity::people::LifecycleState;
 use super::context::{PersonContext, Subpage, changed};
 use crate::end_date::{end_date_field, last_moment};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::PERSON_END_DATE;
 

@@ -6,6 +6,7 @@ use postern_management::GroupView;
 
 use super::context::{PersonContext, Subpage, changed};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::PERSON_GROUPS;
 

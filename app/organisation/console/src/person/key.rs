@@ -5,6 +5,7 @@ use postern_admin::AccountAction;
 
 use super::context::{PersonContext, Subpage, changed, is_key};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::PERSON_KEY;
 

@@ -7,6 +7,7 @@ use postern_identity::people::LifecycleState;
 use super::consequences::lost_vaults;
 use super::context::{PersonContext, Subpage, factor_name};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::PERSON_RECOVERY;
 

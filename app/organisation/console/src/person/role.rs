@@ -7,6 +7,7 @@ use postern_core::model::Role;
 
 use super::context::{PersonContext, Subpage, changed};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::PERSON_ROLE;
 

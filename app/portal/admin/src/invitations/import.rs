@@ -16,8 +16,7 @@ use super::invitees::InviteeFile;
 use super::service::{EarlierGroups, InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::digest::plan_digest;
-use crate::error::{AdminError, AdminRefusal, Result};
-use crate::import_report::Interruption;
+use crate::error::{AdminError, AdminRefusal, Interruption, Result};
 use crate::limits::MAX_GROUPS;
 
 /// The invitations that an import will send, after its file or pasted list has been validated.

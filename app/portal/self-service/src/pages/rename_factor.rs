@@ -1,6 +1,5 @@
 //! `/account/rename`: asks for the new name of a factor.
 
-use postern_core::factor::is_second_factor;
 use postern_web::ui::prelude::*;
 
 use super::flash::AccountOutcome;
@@ -17,7 +16,7 @@ pub fn routes() -> Router<AccountPages> {
 
 async fn load_page(me: SignedIn) -> UiResult {
     let Some(id) = query("factor") else { return Ok(Reply::redirect(Page::SECURITY)) };
-    let found = me.state.enrolled().find(|record| is_second_factor(record) && record.id.to_string() == id);
+    let found = me.state.enrolled().find(|record| record.id.to_string() == id);
     let Some(record) = found else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::SECURITY)) };
     Ok(Reply::page(t!("security-rename"), &[], view! { <RenameFactorPage id name=record.name.clone() /> }))
 }

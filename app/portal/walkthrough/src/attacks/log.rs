@@ -3,7 +3,7 @@
 
 use std::collections::HashMap;
 
-use postern_core::engine::{InternalError, KIB, Result, Transaction};
+use postern_core::engine::{InternalError, KIB, Result, Transaction, none_if_refused};
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorRecord, Secret, Timestamp};
 use postern_identity::sessions::tables;
@@ -68,7 +68,8 @@ pub async fn remember_answer(visitor: &Visitor, kind: &FactorKind, answer: &str)
         return;
     }
 
-    let Ok(state) = visitor.state().await else { return };
+    let state = metrics::best_effort("attack log", none_if_refused(visitor.state().await));
+    let Some(Some(state)) = state else { return };
     let Some((factor, accepted_at)) = last_used_factor(&state, kind) else { return };
 
     let answer = (answer.len() <= MAX_ANSWER_BYTES).then(|| Answer { text: answer.to_owned().into(), accepted_at });

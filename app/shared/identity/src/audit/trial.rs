@@ -37,7 +37,8 @@ pub fn digest_of(events: &[AuditEvent]) -> String {
     let facts = events.iter().map(|event| {
         let subject = event.subject.as_ref().map(|subject| &subject.user_name);
         let values: Vec<_> = event.values.iter().filter(|value| !GENERATED_VALUES.contains(&&*value.name)).collect();
-        (event.action, subject, &event.application, &event.factor, &event.address, &event.detail, values)
+        let detail = event.detail.as_ref().filter(|_| event.detail != event.application_id);
+        (event.action, subject, &event.application, &event.factor, &event.address, detail, values)
     });
     BASE64URL_NOPAD.encode(&Sha256::digest(serde_json::json!(facts.collect::<Vec<_>>()).to_string()))
 }

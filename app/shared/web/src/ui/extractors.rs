@@ -21,9 +21,9 @@ use postern_core::model::{AccountContext, Refusal, SessionContext};
 use postern_core::rules::Availability;
 use postern_identity::sessions::SessionState;
 
-use super::errors::error::UiError;
 use super::path::Page;
 use super::reply::{UiResult, sign_in_url};
+use super::result::UiError;
 use super::site::site;
 use super::visitor::Visitor;
 use crate::session::{ActiveSession, SessionControl, StartSession};

@@ -14,14 +14,14 @@
 //! | `forms` | the server function and route of a form, and its fields |
 //! | `step_up` | a form that waits for a step-up |
 //! | `request` | what views can read about the request |
-//! | `reply` | pages and redirects |
+//! | `reply`, `result` | pages and redirects, and the error that a handler returns instead |
 //! | `site`, `page`, `path` | the state that all pages share, and the paths of pages |
 //! | `flash`, `page_cookie` | what a form passes to the next page |
 //! | `browser_nonce` | binds a flash message or a step-up to one browser |
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
 //! | `link` | links that hold a secret ticket |
 //! | `document`, `components` | shared markup |
-//! | `errors` | the error type, and the pages and texts for errors |
+//! | `errors`, `refusals` | the error pages, and the banners that explain a refusal |
 //! | `activity`, `sign_out` | texts and pages that several features show |
 //! | `factor` | the interface of a kind of factor |
 
@@ -41,8 +41,10 @@ mod opener;
 mod page;
 pub mod page_cookie;
 pub mod path;
+pub mod refusals;
 mod reply;
 mod request;
+mod result;
 mod return_address;
 #[cfg(debug_assertions)]
 pub mod samples;
@@ -56,21 +58,21 @@ pub use components::TOKEN_FIELD;
 pub use context::page_context;
 pub use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::{OrganisationName, render_document, render_fragment, tools};
-pub use errors::error::UiError;
 pub use errors::notice::{Follow, Notice, SignedInAs, demo_needs_link, demo_not_shared, other_host};
 pub use errors::page::{ErrorPage, error_reply};
-pub use errors::refusals;
 pub use extractors::{ApiKeyOwner, Enrolled, FactorOwner, Learner, PresentedSession, QuorumCreator, SignedIn};
 pub use flash::FlashRefusal;
 pub use forms::field::FormField;
 pub use forms::input::{SecretText, Text};
 pub use forms::multipart::{FileKind, decode_text};
+pub use forms::page::FormPage;
 pub use forms::refused::RefusedForm;
 pub use forms::route::{FormRoute, form, sessionless_form, upload_paths};
 pub use forms::server_form::{HtmlForm, ServerForm, action, extract, extract_with_state, pages_above_forms};
 pub use opener::{KeepOpener, keep_opener};
 pub use reply::{Reply, UiResult, sign_in_first};
 pub use request::{FormBody, query, request_parts};
+pub use result::UiError;
 pub use return_address::{
     ReturnAddress, ReturnApplication, next_page, pending_authorization, return_application, returning_to,
     with_return_address,
@@ -102,8 +104,9 @@ pub mod prelude {
     pub use super::request::query;
     pub use super::site::{Site, contact, holds_emails, site};
     pub use super::{
-        ActionSummary, Enrolled, FactorOwner, FileKind, FormField, HtmlForm, Reply, SecretText, ServerForm, SignedIn,
-        Text, UiError, UiResult, Visitor, action, extract, extract_with_state, form, keep_opener, sessionless_form,
+        ActionSummary, Enrolled, FactorOwner, FileKind, FormField, FormPage, HtmlForm, Reply, SecretText, ServerForm,
+        SignedIn, Text, UiError, UiResult, Visitor, action, extract, extract_with_state, form, keep_opener,
+        sessionless_form,
     };
     pub use super::{next_page, returning_to, with_return_address};
     pub use crate::field;

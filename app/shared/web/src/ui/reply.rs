@@ -9,9 +9,9 @@ use serde::Serialize;
 
 use super::destination::Destination;
 use super::document::current_document;
-use super::errors::error::UiError;
 use super::flash::{FlashMessage, FormAgain, NextPage, Outcome};
 use super::path::{Page, id_query};
+use super::result::UiError;
 use super::return_address::{ReturnAddress, with_return_address};
 use super::site::{Site, site};
 use super::visitor::Visitor;

@@ -14,9 +14,9 @@ use postern_identity::i18n;
 use postern_identity::sessions::SessionState;
 
 use super::browser_nonce::NonceCookie;
-use super::errors::error::UiError;
 use super::flash::{FlashMessage, NextPage, ShownMessage};
 use super::path::Page;
+use super::result::UiError;
 use super::site::{Site, site};
 use crate::session::{ActiveSession, SessionControl, StartSession, browser};
 

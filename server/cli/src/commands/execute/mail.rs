@@ -68,16 +68,14 @@ pub async fn invitation_output(
 async fn working_link(admin: &Administration, email: &HeldEmail) -> Result<Option<String>, InternalError> {
     let backend = &admin.shared.backend;
     // Take the last match. The inviter's personal note comes before the real link, and could contain a fake link.
-    let prefix = format!("{}{INVITATION}#ticket=", backend.origin());
-    let text = email.text.expose().split_whitespace().rev().find_map(|word| word.strip_prefix(&prefix));
-    let Some((text, ticket)) = text.and_then(|it| Some((it, backend.open_link(&tables::invitation_ticket(), it)?)))
-    else {
-        return Ok(None);
-    };
+    let path = format!("{INVITATION}#ticket=");
+    let Some(link) = email.text.expose().split_whitespace().rfind(|word| word.contains(&path)) else { return Ok(None) };
+    let ticket = link.split_once(&path).and_then(|(_, text)| backend.open_link(&tables::invitation_ticket(), text));
+    let Some(ticket) = ticket else { return Ok(None) };
 
     let user = admin.shared.repository.load_or_default(ticket.user, backend.now()).await?;
     let invitation = none_if_refused(check_invitation_link(&mut backend.begin(), &ticket, &user).await)?;
-    Ok(invitation.map(|_| sanitize(&format!("{prefix}{text}"))))
+    Ok(invitation.map(|_| sanitize(link)))
 }
 
 /// Returns the emails that are held for an address. The audit event is recorded first, so that nobody can read an email

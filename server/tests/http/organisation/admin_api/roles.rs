@@ -111,7 +111,7 @@ pub async fn may_submit(browser: &mut Browser, path: &str, fields: Fields<'_>) -
     let response = browser.post_form(&format!("/forms/admin/{path}"), fields).await;
     let page = browser.follow(response).await;
     assert!(matches!(page.status, 200 | 403), "{path} {fields:?}: {}", page.status);
-    page.status == 200 && !page.text().contains(FORBIDDEN)
+    page.status == 200 && ![FORBIDDEN, "Only an administrator can give"].iter().any(|text| page.text().contains(text))
 }
 
 pub async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body: &Value) -> TestResponse {
@@ -298,10 +298,8 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
         let answer = key.get(&options, &ada.origin, |_| {}).to_string();
         ada.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
         if resumes {
-            assert_eq!(
-                challenge.texts("main dd"),
-                ["Grant role", "grace.hopper@example.org (grace.hopper)", "Auditor"]
-            );
+            let sentence = "ada.byron granted grace.hopper@example.org (grace.hopper) the role Auditor.";
+            assert_eq!(challenge.texts("main dd"), [sentence]);
             assert!(ada.open("/step-up").await.texts("main dd").is_empty(), "the form waits no longer");
         }
         let grace = app.services().admin.inspection().account(&GRACE).await.expect("an account");

@@ -397,7 +397,7 @@ async fn step_up_names_the_date_and_then_saves_it() {
     let review = console.review_overview(&[("level", "3")]).await;
 
     let challenge = console.save(&review, &[("date", "2099-03-22")]).await;
-    assert!(challenge.texts(".action-summary").concat().contains("2099-03-22"), "{}", challenge.text());
+    assert!(challenge.texts(".action-summary").concat().contains("22 March 2099"), "{}", challenge.text());
     assert_eq!(console.settings().await["level"], 1);
 
     let response = console.browser.answer_step_up(&mut passkey).await;

@@ -85,7 +85,7 @@ async fn refused_sender_is_shown_for_the_person_and_in_the_settings_until_a_test
 #[tokio::test]
 async fn test_email_reports_the_reply_and_is_audited() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut browser = sign_in_admin(&app, Some(Role::HelpDesk)).await;
+    let mut browser = sign_in_admin(&app, Some(Role::Administrator)).await;
     let mut inbox = app.mail.inbox("postmaster@example.net");
     let text = send_test(&mut browser, "postmaster@example.net").await.text();
     assert!(text.contains("The mail server accepted a test email"), "{text}");

@@ -33,7 +33,7 @@ async fn name_and_address_are_saved_together_or_both_shown_again() {
     let (app, mut browser) = portal(JOSE).await;
     let page = browser.open(&format!("/admin/people/person/edit?id={}", id_of(&app, JOSE).await)).await;
 
-    let page = submit_with_key(&mut browser, &page, DETAILS, &[("name", "José"), ("address", ADA)]).await;
+    let page = browser.submit(&page, DETAILS, &[("name", "José"), ("address", ADA)]).await;
     assert_eq!(page.attributes("#name, #address", "value"), ["José", ADA]);
     assert_eq!(page.attributes("[aria-invalid]", "name"), ["address"]);
     assert_eq!(name_of(&app, JOSE).await, None);
@@ -112,15 +112,14 @@ async fn search_and_selection_survive_a_language_switch() {
 }
 
 #[tokio::test]
-async fn invitation_list_with_a_mistake_is_shown_again_after_a_step_up() {
+async fn invitation_list_with_a_mistake_is_refused_before_the_step_up() {
     let app = TestApp::open(Backend::Embedded).await;
-    let (mut browser, mut key) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
     let page = browser.open("/admin/people/invite").await;
     app.advance(STALE_SECS);
 
     let list = [("address", "zed@example.org\nben.example.org")];
-    let interrupted = browser.post(&page, "/forms/admin/invitations/invite", &list).await;
-    let page = verify_key(&mut browser, &mut key, interrupted).await;
+    let page = browser.submit(&page, "/forms/admin/invitations/invite", &list).await;
 
     assert_eq!(page.attributes("[aria-invalid]", "name"), ["address"]);
     assert!(page.body.contains("zed@example.org"));

@@ -326,11 +326,13 @@ async fn post_and_follow(browser: &mut Browser, path: &str, fields: &[(&str, &st
 #[tokio::test]
 async fn portal_that_holds_its_emails_never_says_that_one_is_on_its_way() {
     const BEN: &str = "ben@example.org";
-    let (portal, mut browser) =
-        demo_console(&Arc::default(), Settings { holds_emails: true, ..Settings::default() }).await;
+    // The demo's company is created first, because that sends a reminder.
+    let store = Arc::default();
+    demo_console(&store, Settings::default()).await;
+    let (portal, mut browser) = demo_console(&store, Settings { holds_emails: true, ..Settings::default() }).await;
 
     let mut results = vec![post_and_follow(&mut browser, INVITE, &[("address", BEN)]).await];
-    let id = portal.portal.admin.inspection().account(&BEN).await.expect("an account").id;
+    let id = portal.portal.admin.inspection().account(&BEN).await.expect(&results[0]).id;
     for (path, fields) in [
         (INVITE, &[("address", "amy@example.org, zed@example.org")][..]),
         ("/forms/admin/person/change", &[("id", &id), ("action", "resend-invitation")]),

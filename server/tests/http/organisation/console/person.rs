@@ -300,7 +300,8 @@ async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
     app.advance(STALE_SECS);
     let interrupted = browser.post_form(SET_GROUPS, &[("id", GRACE), ("group", "staff")]).await;
     let challenge = browser.follow(interrupted).await;
-    assert_eq!(challenge.texts("main dd"), ["Change groups", "grace.hopper@example.org (grace.hopper)", "staff"]);
+    let sentence = "ada.byron added grace.hopper@example.org (grace.hopper) to the group staff.";
+    assert_eq!(challenge.texts("main dd"), [sentence]);
 
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();

@@ -327,10 +327,6 @@ async fn asks_for_passkey(portal: &mut PopulatedConsole, path: &str, fields: Fie
     }
     assert!(!has_changed, "{path} {fields:?} has made a change before it asked");
 
-    // These two forms name a run and an entry that do not exist. The directory's tests resume them with real ones.
-    if ["directory/confirm", "directory/link"].contains(&path) {
-        return true;
-    }
     let summary = portal.browser.get("/step-up").await.texts(".action-summary");
     assert_eq!(summary.len(), 1, "{path} {fields:?} is not described");
     let response = portal.browser.answer_step_up(&mut admin_key()).await;
@@ -367,8 +363,12 @@ async fn administrator_needs_her_passkey_for_exactly_the_changes_that_the_help_d
         // The input of these two forms is invalid, and is refused before the passkey is asked for.
         "release-address",
         "applications/access",
-        // Testing the connection and hiding the checklist are harmless.
+        // Testing the connection is harmless.
         "directory/run",
+        // These name a run and an entry that do not exist. The directory's tests resume them with real ones.
+        "directory/confirm",
+        "directory/link",
+        // Hiding the checklist is harmless too.
         "hide-checklist",
         // Creating an admin token needs the passkey, whatever the role.
         "tokens/create",

@@ -18,7 +18,7 @@ async fn portal_with_tokens() -> TestApp {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
     let admin = &app.services().organisation.management;
-    let file = format!("TK1,{}\nTK2,{}", "1".repeat(40), "2".repeat(40));
+    let file = format!("serial,seed,type\nTK1,{},hotp\nTK2,{},totp", "1".repeat(40), "2".repeat(40));
     admin.hardware_tokens().import(file.into(), String::new().into()).await.expect("a valid file");
     admin.hardware_tokens().assign("TK1", Some(&GRACE)).await.expect("a free token");
     app

@@ -194,6 +194,7 @@ async fn console_forms(journey: &mut Journey) {
         [("name", "SSH"), ("radius_clients", "192.0.2.7"), ("allow_missing_message_authenticator", "yes"), access[0]];
     let seed = "3132333435363738393031323334353637383932";
     let [draft, group, key] = ["{draft}", "{group}", "{key}"].map(|name| portal.fill_in(name));
+    let draft = draft.replace("level=2", "level=3");
     let PopulatedConsole { app, browser, .. } = &mut portal;
     browser.console_passkey = None;
 
@@ -204,7 +205,7 @@ async fn console_forms(journey: &mut Journey) {
         case("/admin/applications/new/recipe?id=nextcloud", "/forms/admin/applications/add-from-recipe", &recipe, ("name", "wiki")),
         case(&format!("/admin/applications/settings?id={wiki}"), "/forms/admin/applications/change", &[("description", "Notes"), ("allow_http", "yes"), ("scope", "profile"), ("algorithm", "ES256"), ("url", "")], ("url", "wiki")),
         case(&format!("/admin/applications/application?id={wiki}&tab=connection"), "/forms/admin/applications/groups", &[("new_group", "staff"), ("new_name", "user")], ("new_name", "a,b")),
-        case(&format!("/admin/applications/review?{draft}"), "/forms/admin/applications/access", &[("start", "date"), ("date", "2099-03-22"), ("remind", "yes")], ("date", "1999-03-22")),
+        case(&format!("/admin/applications/review?{draft}"), "/forms/admin/applications/access", &[("start", "date"), ("date", "2099-03-22"), ("enrol", "yes")], ("date", "1999-03-22")),
         case("/admin/groups/new", "/forms/admin/groups/create", &[("name", "sales"), ("description", "Upstairs")], ("name", "a b")),
         case(&format!("/admin/groups/edit?id={group}"), "/forms/admin/groups/change", &[("name", "trainees"), ("description", "Downstairs")], ("name", "sales")),
         case("/admin/people/invite", "/forms/admin/invitations/invite", &[("address", "new@example.org"), ("name", "New"), ("username", "newcomer"), ("groups", "staff"), ("end_date", "2099-03-22"), ("note", "Hello"), ("language", "fr")], ("end_date", "1999-03-22")),

@@ -7,7 +7,7 @@ use postern_applications::Warning;
 use postern_management::{AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, ConnectionKind, Impact};
 
 use super::draft::Draft;
-use super::words::{age, announcement, rules_table, uncounted, who_tags};
+use super::words::{announcement, rules_table, uncounted, who_tags};
 use crate::prelude::*;
 
 /// The most people that the review shows in each list of affected people.

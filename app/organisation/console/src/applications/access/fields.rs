@@ -10,7 +10,7 @@ use postern_core::rules::{AllowListEntry, level};
 use postern_management::{ApplicationView, GroupView};
 
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
-use super::words::{age, domain_label, entry_label};
+use super::words::entry_label;
 use crate::prelude::*;
 
 /// The choices for how recently a person must have verified. The form also offers the saved value.

@@ -27,7 +27,6 @@ pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fie
 #[cfg(debug_assertions)]
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
-pub use words::{age, member_label};
 
 use postern_management::ApplicationView;
 
@@ -43,7 +42,7 @@ pub(super) fn routes() -> Router<Console> {
 async fn load_draft(admin: &Management) -> Result<(Draft, ApplicationView)> {
     let draft = Draft::parse(&query_string()).ok_or(AdminRefusal::Invalid(Field::Query))?;
     let application = admin.applications().get(&draft.id).await?.application;
-    Ok((draft, application))
+    Ok((Draft { id: application.id.clone(), ..draft }, application))
 }
 
 /// Redirects to an application's page, which says why nothing was changed.

@@ -12,6 +12,7 @@ use super::words::announcement;
 use super::{back_to, editor, effects, load_draft};
 use crate::applications::page::{can_change, parents};
 use crate::prelude::*;
+use crate::trial::tried_form;
 
 const PAGE: Page = paths::REVIEW_ACCESS;
 

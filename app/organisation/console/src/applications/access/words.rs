@@ -3,10 +3,7 @@
 
 use std::time::Duration;
 
-use postern_applications::rules::Member;
 use postern_applications::{PathRuleFields, UpcomingLevel};
-use postern_core::model::UserId;
-use postern_core::rules::AllowListEntry;
 use postern_identity::i18n::time;
 use postern_management::ApplicationView;
 
@@ -15,21 +12,6 @@ use crate::prelude::*;
 /// Describes an entry of a `who` list. An account is shown by its current email address.
 pub fn entry_label(application: &ApplicationView, entry: &str) -> String {
     member_label(entry, |id| application.addresses.get(&id).cloned())
-}
-
-/// Names an entry of a `who` list. `address` finds the address of an account.
-pub fn member_label(entry: &str, address: impl Fn(UserId) -> Option<String>) -> String {
-    match entry.parse::<Member>() {
-        Ok(Member::Everyone) => t!("console-access-everyone"),
-        Ok(Member::Group(name)) => name.to_string(),
-        Ok(Member::Listed(AllowListEntry::Domain(domain))) => domain_label(&domain),
-        Ok(Member::Account(id)) => address(id).unwrap_or_else(|| t!("console-access-deleted-account")),
-        Ok(Member::Listed(AllowListEntry::Address(_))) | Err(_) => entry.to_owned(),
-    }
-}
-
-pub fn domain_label(domain: &str) -> String {
-    t!("console-access-domain", domain = domain)
 }
 
 /// Returns the names of the people and groups that `rule` admits. If `rule` is `None` or has no list of its own, the
@@ -44,14 +26,6 @@ pub fn who_names(application: &ApplicationView, rule: Option<&PathRuleFields>) -
 pub fn who_tags(application: &ApplicationView, rule: Option<&PathRuleFields>) -> AnyView {
     let names = who_names(application, rule);
     if names.is_empty() { t!("console-access-nobody").into_any() } else { view! { <Tags names /> }.into_any() }
-}
-
-/// Formats the maximum age of a verification, without rounding it.
-pub fn age(max_age: Duration) -> String {
-    match max_age.as_secs() {
-        secs if secs.is_multiple_of(60) => time::timeout(max_age),
-        secs => t!("duration-seconds", count = secs),
-    }
 }
 
 /// Shows a level, followed by how recently a person must have verified. `fresh` is in seconds.

@@ -5,10 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use leptos::prelude::*;
 
-use super::{Emblem, Heading, IconName, Note};
-use crate::ui::flash::FlashMessage;
-use crate::ui::refusals::{DefaultWording, Wording};
-use crate::ui::site;
+use super::IconName;
 
 /// A page that consists of one centred card. Its document has no navigation.
 #[component]
@@ -26,34 +23,6 @@ pub fn CardPage(
         <main id="page" tabindex="-1" class=format!("card-page {class}").trim_end().to_owned()>
             {children()}
         </main>
-    }
-}
-
-/// A [`CardPage`] for a form. Below its heading, it says why the form was refused.
-#[component]
-pub fn FormPage(
-    /// The text of the `<h1>`.
-    title: String,
-    /// The introduction below the title.
-    #[prop(optional)]
-    lede: Option<String>,
-    /// The symbol above the title.
-    #[prop(optional)]
-    icon: Option<IconName>,
-    /// The page's own words for some errors.
-    #[prop(default = &DefaultWording)]
-    wording: &'static dyn Wording,
-    children: Children,
-) -> impl IntoView {
-    let message = FlashMessage::shown();
-    let note = message.form.as_ref().and_then(|_| message.note(site().now(), wording));
-    view! {
-        <CardPage>
-            {icon.map(|icon| view! { <Emblem icon /> })}
-            <Heading title nostrip:lede=lede />
-            <Note note />
-            {children()}
-        </CardPage>
     }
 }
 

@@ -10,13 +10,13 @@ use postern_core::model::Refusal;
 use postern_core::rules::{SESSION_LIFETIME, SessionTimeouts};
 use postern_identity::i18n::{Message, SLOT, time};
 
-use super::error::UiError;
 use crate::api::{InternalErrorKind, InternalErrorReport};
 use crate::ui::components::{ButtonForm, ButtonLink, CardPage, Emblem, Heading, IconName, Kind, embed};
 use crate::ui::document::render_document;
 use crate::ui::flash::FormRefusal;
 use crate::ui::path::{self, BEGIN_SESSION, Page};
 use crate::ui::reply::Reply;
+use crate::ui::result::UiError;
 use crate::ui::return_address::{ReturnAddress, return_application};
 use crate::ui::site::{Site, site};
 

@@ -19,7 +19,6 @@ use http::request::Parts;
 use http::{StatusCode, Uri};
 use leptos::prelude::provide_context;
 use parking_lot::Mutex;
-use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::{Language, Refusal};
 use postern_identity::audit::Trial;
@@ -337,7 +336,15 @@ impl FormOptions {
                 }
             }
             if !options.is_tried || !form.changes.is_empty() {
-                form.summaries = options.summarize(&saved, form.is_sealed()).await?;
+                match options.summarize(&saved, form.is_sealed()).await {
+                    Ok(summaries) => form.summaries = summaries,
+                    Err(UiError::Refused(refusal @ FormRefusal::Feature { .. })) => {
+                        return Ok(form.explain(visitor, refusal).await?.into_response());
+                    }
+                    Err(error @ UiError::Internal(_)) => return Err(error),
+                    // The form is about something that does not exist, or that the session may not see.
+                    Err(_) => {}
+                }
             }
         }
         Ok(PendingStepUp::begin(visitor, form, with).await?.into_response())
@@ -356,8 +363,8 @@ impl FormPage {
     }
 
     /// Builds the summaries that tell the user on the step-up page what a form will do. There are none if the form's
-    /// route defines no summary, or if the form refers to an object that does not exist or that the session may not see.
-    async fn summarize(&self, body: &[u8], is_sealed: bool) -> Result<Vec<(Language, ActionSummary)>, InternalError> {
+    /// route defines no summary.
+    async fn summarize(&self, body: &[u8], is_sealed: bool) -> UiResult<Vec<(Language, ActionSummary)>> {
         let Some(summarize) = &self.summarize else { return Ok(Vec::new()) };
 
         // A written summary of a sealed form may have to read a large file, so it is made only once.
@@ -365,11 +372,8 @@ impl FormPage {
         let mut summaries = Vec::new();
         for language in Language::ALL.into_iter().filter(|language| !is_large || *language == i18n::current()) {
             let Some(summary) = summarize(body) else { break };
-            match i18n::scope(Locale { language, time_zone: i18n::time_zone(), page: None }, summary).await {
-                Ok(summary) => summaries.push((language, if is_large { summary.abridged() } else { summary })),
-                Err(UiError::Internal(error)) => return Err(error),
-                Err(_) => break,
-            }
+            let summary = i18n::scope(Locale { language, time_zone: i18n::time_zone(), page: None }, summary).await?;
+            summaries.push((language, if is_large { summary.abridged() } else { summary }));
         }
         Ok(summaries)
     }

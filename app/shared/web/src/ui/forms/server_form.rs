@@ -16,9 +16,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::input::decode;
-use crate::ui::errors::error::UiError;
 use crate::ui::reply::{Reply, UiResult};
 use crate::ui::request::request_parts;
+use crate::ui::result::UiError;
 
 /// The protocol of a `#[server]` function that an HTML form posts to. `S` is the router state that the function needs.
 pub struct HtmlForm<S = ()>(PhantomData<S>);

@@ -12,9 +12,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::phone::Phone;
 
-use super::client::{
-    ALL_SCOPES, CONTINUE_LINK, Client, LEVELS, SILENT, Tokens, assert_error, click, create_group, portal, settings,
-};
+use super::client::{ALL_SCOPES, Client, LEVELS, SILENT, Tokens, assert_error, create_group, portal, settings};
 use crate::sign_in::step_up::add_key;
 
 /// The flags "backup eligible" and "backed up" of the authenticator data.
@@ -61,9 +59,10 @@ async fn default_minimum_level_leads_to_enrolment_whatever_the_request_says() {
     codes.page(200, "Save your recovery codes");
 
     let restored = browser.get(&scan.form_url("/forms/account/totp/check").expect("a form")).await;
-    assert_eq!(restored.location(), codes.attribute(CONTINUE_LINK, "href"), "a discarded tab continues there too");
+    let saved = browser.post(&codes, testkit::account::forms::KEEP_CODES, &[]).await;
+    assert_eq!(restored.location(), saved.location(), "a discarded tab continues there too");
 
-    let tokens = client.finish(&click(&mut browser, &codes, CONTINUE_LINK).await).await;
+    let tokens = client.finish(&browser.follow(saved).await).await;
     assert_eq!(authentication(&tokens), json!([LEVELS[0], ["mfa", "otp"], app.unix_time()]));
 }
 
