@@ -187,8 +187,10 @@ export class Visitor {
     const response = await this.forms.submit(html, `${forms}/check`, { code: firstCode(key) });
     if (response.ok()) {
       // The response to an account's first second factor is the page with its recovery codes.
-      this.firstCodes = extract(await response.text(), /<ol[^>]*codes(.*?)<\/ol>/s).match(/(\w{4}-){4}\w{4}/g) ?? [];
+      const sheet = await response.text();
+      this.firstCodes = extract(sheet, /<ol[^>]*codes(.*?)<\/ol>/s).match(/(\w{4}-){4}\w{4}/g) ?? [];
       expect(this.firstCodes).toHaveLength(10);
+      await this.forms.submit(sheet, "/forms/account/keep-codes");
       await this.account.open();
     } else {
       await this.followRedirect(response);

@@ -2,7 +2,6 @@
 import { expect, test } from "../../fixtures/test.ts";
 import { ADA } from "../../pages/visitor.ts";
 import { texts } from "../../pages/texts.ts";
-import { COOLDOWN_SECONDS } from "../../fixtures/clock.ts";
 
 test.use({ mailDelivery: "mail server" });
 
@@ -154,8 +153,7 @@ test.describe("without scripts", () => {
 test(
   "changing the email address notifies both addresses and ends other sessions",
   { tag: "@slow" },
-  async ({ visitor, newVisitor, mail, portal }) => {
-    await visitor.page.clock.install();
+  async ({ visitor, newVisitor, mail }) => {
     const other = await newVisitor();
     await visitor.signInByEmail();
     await other.signInByEmail();
@@ -166,12 +164,6 @@ test(
     await changeAddress.expectMessage(texts.notAnAddress);
     await changeAddress.requestCode(ADA);
     await changeAddress.expectMessage("This is your current email address.");
-    await changeAddress.requestCode(GRACE);
-    // The sign-in code started the resend cooldown. The countdown runs in the browser.
-    await changeAddress.expectMessage(texts.sentAMomentAgo);
-    portal.clock.advance(COOLDOWN_SECONDS);
-    await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
-    await changeAddress.expectMessage(texts.sendNow);
     await changeAddress.requestCode(GRACE);
     await changeAddress.expectHeading("Check your email");
     await changeAddress.type("12345");

@@ -108,6 +108,7 @@ test("long addresses and expired invitations fit on a laptop", { tag: "@slow" },
   const groups = ["--group", "external-contractors", "--group", "staff"];
   portal.accounts("invite", address, "--username", "maximiliane.schwarze", ...groups);
   portal.accounts("set-name", address, "Maximiliane Schwarzenberger-Hohenlohe");
+  portal.accounts("invite", "another.extraordinarily.long.address.pending@international-operations.example.net");
   portal.clock.advance(8 * 24 * 60 * 60);
   await admin.signInAgain();
   await admin.page.setViewportSize({ width: 1280, height: 800 });
@@ -116,17 +117,24 @@ test("long addresses and expired invitations fit on a laptop", { tag: "@slow" },
 
   await expect(admin.button("Actions for Maximiliane Schwarzenberger-Hohenlohe")).toBeInViewport({ ratio: 1 });
   expect(await admin.page.locator("html").evaluate((page) => page.scrollWidth)).toBe(1280);
-  const expiry = await admin.main.getByText("Expired on").boundingBox();
+  const expiry = await admin.main.getByText("Expired on").first().boundingBox();
   expect(expiry?.height, "at most two lines").toBeLessThan(50);
-});
 
-test("on a phone, the applications that use a group stand clear of their box", { tag: "@slow" }, async ({ adminConsole: admin }) => {
-  admin.company.addApplications("Wiki");
   await admin.page.setViewportSize({ width: 390, height: 844 });
-  await admin.go("/groups");
-  await admin.click(admin.link("staff"));
-
-  await admin.follow("/groups/delete");
-
-  await expect(admin.main.locator(".group-applications .item")).not.toHaveCSS("padding-left", "0px");
+  await expect(admin.main.getByText(address)).toBeVisible();
 });
+
+test(
+  "on a phone, the applications that use a group stand clear of their box",
+  { tag: "@slow" },
+  async ({ adminConsole: admin }) => {
+    admin.company.addApplications("Wiki");
+    await admin.page.setViewportSize({ width: 390, height: 844 });
+    await admin.go("/groups");
+    await admin.click(admin.link("staff"));
+
+    await admin.follow("/groups/delete");
+
+    await expect(admin.main.locator(".group-applications .item")).not.toHaveCSS("padding-left", "0px");
+  },
+);

@@ -216,7 +216,7 @@ impl FromRequestParts<Console> for Management {
             if let Some(FormBody(body)) = use_context() {
                 admin = admin.with_parameters(url::form_urlencoded::parse(&body));
             }
-            if let Some(Confirmation { factor, changes }) = use_context() {
+            if let Some(Confirmation { factor, changes, .. }) = use_context() {
                 admin = admin.with_assertion(factor, &changes);
             }
             // A page that shows a form again counts as a trial too, so that cancelling a step-up does not lead to another.

@@ -41,6 +41,7 @@ pub async fn describe_trial(admin: &Management) -> UiResult<ActionSummary> {
     }
 
     summary.consequences = consequences(first.action, &names.application(first));
+    summary.consequences.extend(events.iter().flat_map(|event| &event.values).filter_map(opened_path));
     summary.is_destructive = events.iter().any(|event| takes_away(event.action));
     Ok(summary.consequence(t!("console-trial")))
 }
@@ -86,13 +87,22 @@ impl Names {
                 if new.is_some() { t!("console-trial", "new-icon") } else { t!("console-trial", "no-icon") }
             }));
         }
+        if event.action == Action::SessionsEnded {
+            let is_all = name == "device" && old.as_deref() == Some("all");
+            return Vec::from_iter(if is_all { Some(t!("console-trial", "all-devices")) } else { old.clone() });
+        }
         if old.is_none() && new.as_deref() == Some("false") && name != "require_message_authenticator" {
             return Vec::new();
         }
 
         let label = if new.is_some() { t!("console-audit-old-value") } else { t!("console-audit-removed-value") };
         let old = old.as_ref().map(|text| format!("{label} {}", self.value(name, text, event)));
-        new.iter().map(|text| self.value(name, text, event)).chain(old).collect()
+        let mut new = new.as_ref().map(|text| self.value(name, text, event));
+        // An entry of a list would otherwise look like the whole list.
+        if old.is_none() && event.action == Action::ApplicationChanged {
+            new = new.map(|text| format!("{} {text}", t!("console-trial", "added")));
+        }
+        new.into_iter().chain(old).collect()
     }
 
     fn value(&self, name: &str, text: &str, event: &AuditEvent) -> String {
@@ -151,6 +161,13 @@ fn members_in(text: &str) -> Vec<String> {
         .map_or_else(|_| vec![text.to_owned()], |rule: PathRuleFields| rule.who.unwrap_or_default())
 }
 
+/// Warns if `value` is a path rule that admits anyone.
+fn opened_path(value: &AuditValue) -> Option<String> {
+    let rule: PathRuleFields =
+        serde_json::from_str(value.new.as_ref().filter(|_| value.name.starts_with("paths["))?).ok()?;
+    rule.public.then(|| t!("console-access-becomes-public", url = rule.path))
+}
+
 /// Puts the settings that decide who gets in before the others.
 fn rank(name: &str) -> usize {
     const FIRST: [&str; 5] = ["name", "who", "level", "fresh", "paths"];
@@ -192,6 +209,8 @@ fn label(name: &str) -> String {
         "radius_clients" => t!("console-radius-clients"),
         "require_message_authenticator" => t!("console-trial", "message-authenticator"),
         "icon" => t!("console-app-icon"),
+        "device" => t!("console-trial", "device"),
+        "admin_token" => t!("console-trial", "admin-tokens"),
         "ends_at" => t!("console-end-date"),
         "expires_at" => t!("console-admin-token-valid-until"),
         "per_day" => t!("console-key-email", "limit"),

@@ -8,8 +8,9 @@ use std::time::Duration;
 
 use postern_applications::{Monitor, Registry};
 use postern_core::engine::{InternalError, Result};
+use postern_core::factor::{described_kind, totp};
 use postern_core::metrics;
-use postern_core::model::{EmailAddress, FactorLevel, TimeBounds, Timestamp, User, UserId};
+use postern_core::model::{EmailAddress, FactorKind, FactorLevel, TimeBounds, Timestamp, User, UserId};
 use postern_core::port::Lane;
 use postern_identity::Grants;
 use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
@@ -176,6 +177,9 @@ impl Upkeep {
         let recorded = async {
             for event in events.iter_mut().filter(|event| event.action == Action::SignInFailed) {
                 event.subject = InternalError::skip_unreadable(self.subject_of(event).await)?;
+                if let Some(kind) = InternalError::skip_unreadable(self.token_kind_of(event).await)? {
+                    event.factor = Some(kind);
+                }
                 // Do not store the address that was entered, because it may belong to somebody who has no account here.
                 event.address = None;
             }
@@ -208,6 +212,15 @@ impl Upkeep {
             }
             (None, None) => None,
         })
+    }
+
+    /// For a wrong TOTP code, returns the kind that describes all of the account's factors that it could be from.
+    async fn token_kind_of(&self, event: &AuditEvent) -> Result<Option<FactorKind>, InternalError> {
+        let Some(id) = event.subject_id().filter(|_| event.factor == Some(totp::KIND)) else { return Ok(None) };
+        let user = self.repository.load_or_default(id, self.backend.now()).await?;
+        let factors = user.factors.iter().filter(|factor| factor.kind == totp::KIND && factor.confirmed_at.is_some());
+        let kinds = factors.map(|factor| described_kind(&user, factor));
+        Ok(kinds.reduce(|kind, other| if kind == other { kind } else { totp::KIND }))
     }
 
     /// For the audit event of a refused admin request, looks up the account that the request was aimed at. The request

@@ -196,7 +196,8 @@ impl Reports {
         }
         if restore_requirement(&user, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = user.sign_in_epoch().unwrap_or_default();
-            let session = self.identity.sessions.with_time_to_sign_in(context).await?.session;
+            let session =
+                self.identity.sessions.with_time_to_sign_in(context, limits::PENDING_SIGN_IN_LIFETIME).session;
             let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };

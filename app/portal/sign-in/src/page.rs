@@ -3,7 +3,7 @@
 use data_encoding::BASE64URL_NOPAD;
 use http::request::Parts;
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::factor::email_code::Purpose;
+use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::passkey::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
 use postern_core::model::{FactorLevel, PasskeyError, SessionContext};
@@ -180,14 +180,14 @@ async fn resend_code() -> UiResult {
 
 /// Emails a sign-in code to `address`. If `address` is `None`, sends a new code to the previous address.
 ///
-/// If the session is about to expire and holds no methods, restarts it so that the user has time to enter the code.
+/// If the session is about to expire, restarts it so that the user has time to enter the code.
 async fn request_code(
     visitor: &Visitor,
     sign_in: &SignIn,
     context: &SessionContext,
     address: Option<&str>,
 ) -> UiResult<SendReceipt> {
-    let context = sign_in.identity.sessions.with_time_to_sign_in(context).await?;
+    let context = sign_in.identity.sessions.with_time_to_sign_in(context, email_code::LIFETIME);
     let receipt = match address {
         Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
         None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,

@@ -208,10 +208,12 @@ impl SignIn {
         };
         if has_further_step {
             let epoch = found.user.sign_in_epoch().unwrap_or_default();
-            let expires_at = context.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let session =
+                self.identity.sessions.with_time_to_sign_in(context, limits::PENDING_SIGN_IN_LIFETIME).session;
+            let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 Some(PendingSignIn { user: found.id, address, proved_at: now, epoch, expires_at, restores: None });
-            return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
+            return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..session }));
         }
 
         let proof =

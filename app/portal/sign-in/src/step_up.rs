@@ -242,7 +242,7 @@ pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientPro
         Some(form) if form.page.is_admin() => t!("step-up-intro-admin"),
         _ => t!("step-up-intro-change"),
     };
-    let summary = form.and_then(|form| form.summary().cloned()).map(summary_panel);
+    let summary = form.and_then(|form| Some(summary_panel(form.summary()?.clone(), !form.changes.is_empty())));
     let reason = reason.zip(form).map(|(reason, form)| reason.view(form));
     view! {
         <Heading title=t!("step-up-heading") lede />
@@ -253,14 +253,17 @@ pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientPro
     .into_any()
 }
 
-/// Renders a summary of the interrupted action, so that the user sees what the step-up will authorise.
-fn summary_panel(ActionSummary { label, details, consequences, is_destructive }: ActionSummary) -> AnyView {
+/// Renders a summary of the interrupted action, so that the user sees what the step-up will authorise. The summary of
+/// a trial consists of audit events, which are in the past tense.
+fn summary_panel(summary: ActionSummary, is_trial: bool) -> AnyView {
+    let ActionSummary { label, details, consequences, is_destructive } = summary;
+    let name = if is_trial { t!("step-up-action", "trial") } else { t!("step-up-action") };
     let details = details.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect_view();
     let consequences = consequences.into_iter().map(|sentence| view! { <p>{sentence}</p> }).collect_view();
     view! {
         <div class="panel action-summary">
             <Facts>
-                <Fact name=t!("step-up-action")><strong class=is_destructive.then_some("destructive")>{label}</strong></Fact>
+                <Fact name><strong class=is_destructive.then_some("destructive")>{label}</strong></Fact>
                 {details}
             </Facts>
             {consequences}

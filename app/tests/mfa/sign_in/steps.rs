@@ -106,7 +106,7 @@ async fn unfinished_sign_in_expires_after_ten_minutes() {
 }
 
 #[tokio::test]
-async fn unfinished_sign_in_expires_when_the_visitors_session_does() {
+async fn unfinished_sign_in_outlasts_the_visitors_hour() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let visitor = app.visitor().await;
@@ -114,8 +114,7 @@ async fn unfinished_sign_in_expires_when_the_visitors_session_does() {
     let visitor = visitor.begin_sign_in(ADA).await;
 
     app.advance(MINUTE);
-    let correct_code = totp(&phone.code(app.now()));
-    assert_eq!(visitor.submit_factor(&correct_code).await.refusal(), Refusal::NoSignIn);
+    visitor.submit_factor(&totp(&phone.code(app.now()))).await.done();
 }
 
 #[tokio::test]

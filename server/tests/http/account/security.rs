@@ -265,6 +265,9 @@ async fn time_based_hardware_token_is_never_called_an_app() {
     let page = browser.submit(&page, forms::TOTP, &[("code", "000000")]).await;
     assert_eq!(page.texts(".challenge h2, .challenge label[for]"), ["Hardware token", "Code from the token"]);
     assert!(page.flash_message().expect("a message").contains("your token shows"));
+    let events = app.services().admin.audit().events(&postern_admin::AuditQuery::default(), None).await;
+    let failed = events.expect("a log").items.into_iter().find(|event| event.action == "session.failed");
+    assert_eq!(failed.expect("an event").factor.as_deref(), Some("hotp"));
 
     app.advance(30);
     testkit::account::pass_totp_step(&mut browser, &page, &code()).await;
@@ -298,4 +301,17 @@ async fn exported_file_is_named_after_its_content() {
     let file = signed_in(&app, ADA).await.post_form(forms::EXPORT, &[]).await;
 
     assert!(file.header("content-disposition").expect("a download").contains("account-data.json"));
+}
+
+#[tokio::test]
+async fn forms_that_only_an_administrator_may_use_are_not_shown() {
+    let settings = [("POSTERN_ACCOUNTS_ALLOW_ADDRESS_CHANGE", "false"), ("POSTERN_ACCOUNTS_ALLOW_DELETION", "false")];
+    let app = TestApp::with(Backend::Embedded, &settings).await;
+    let mut browser = signed_in(&app, ADA).await;
+
+    for path in ["/account/delete", "/account/address"] {
+        let page = browser.open(path).await;
+        assert_eq!(page.path, "/account/profile");
+        assert!(page.flash_message().expect("a message").contains("Only an administrator"));
+    }
 }

@@ -212,3 +212,24 @@ async fn lesson_stays_while_the_form_for_a_different_address_is_open() {
         assert_eq!(page.texts(".attack h3").len(), 2);
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn late_sign_in_gives_the_code_and_the_second_factor_their_full_time() {
+    for minute in [54, 59] {
+        let app = TestApp::open(Backend::Embedded).await;
+        let owner = testkit::account::Owner::sign_up(&app, ADDRESS).await;
+        let mut browser = visitor(&app).await;
+        enrol_totp(&app, &mut browser).await;
+        app.advance(minute * 60);
+
+        let (page, code) = testkit::account::request_sign_in_code(&app, &mut browser, ADDRESS).await;
+        app.advance(4 * 60);
+        let page = browser.submit(&page, testkit::account::forms::CHECK, &[("code", &code)]).await;
+        app.advance(9 * 60);
+
+        assert_eq!(
+            testkit::account::pass_totp_step(&mut browser, &page, &owner.next_code(&app)).await.path,
+            "/account"
+        );
+    }
+}

@@ -34,7 +34,11 @@ app-password-valid-until = Gültig bis { $time }
 
 ## Organisations: what people see
 
-console-trial = Es wurde noch nichts gespeichert. So wird das Audit-Log Ihre Änderung festhalten.
+console-trial = Es wurde noch nichts gespeichert.
+    .added = Hinzugefügt:
+    .device = Gerät
+    .all-devices = Alle Geräte
+    .admin-tokens = Admin-Tokens, die widerrufen werden
     .also = Außerdem
     .rule = Pfadregel { $number }
     .scopes = Scopes

@@ -35,7 +35,11 @@ app-password-valid-until = Valid until { $time }
 
 ## Organisations: what people see
 
-console-trial = Nothing has been saved yet. The audit log will record your change like this.
+console-trial = Nothing has been saved yet.
+    .added = Added:
+    .device = Device
+    .all-devices = All devices
+    .admin-tokens = Admin tokens that will be revoked
     .also = Also
     .rule = Path rule { $number }
     .scopes = Scopes

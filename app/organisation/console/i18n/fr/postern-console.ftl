@@ -34,7 +34,11 @@ app-password-valid-until = Valable jusqu’au { $time }
 
 ## Organisations: what people see
 
-console-trial = Rien n’a encore été enregistré. Le journal d’audit consignera votre modification ainsi.
+console-trial = Rien n’a encore été enregistré.
+    .added = Ajouté :
+    .device = Appareil
+    .all-devices = Tous les appareils
+    .admin-tokens = Jetons d’administration qui seront révoqués
     .also = En outre
     .rule = Règle de chemin { $number }
     .scopes = Portées

@@ -84,6 +84,7 @@ impl ApplicationService {
             level: impact.needed_level,
             application: Some(after.name.clone()),
             starts_at: announced_level.map(|upcoming| upcoming.from),
+            follows_new_window: opens_enrolment,
         };
         let people = impact.need_factor.items;
         let windows_opened = if opens_enrolment { Some(self.open_enrolment_windows(&people).await) } else { None };

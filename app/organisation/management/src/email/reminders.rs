@@ -22,11 +22,14 @@ pub struct Reminder {
     pub application: Option<String>,
     /// When the application starts to require the level. `None` if it already does.
     pub starts_at: Option<Timestamp>,
+    /// Whether the same change has opened an enrolment window for the person. A trial does not store that window.
+    pub follows_new_window: bool,
 }
 
 impl Reminder {
-    pub const SECOND_FACTOR: Self = Self { level: level::SECOND_FACTOR, application: None, starts_at: None };
-    pub const PASSKEY: Self = Self { level: level::PASSKEY, application: None, starts_at: None };
+    pub const SECOND_FACTOR: Self =
+        Self { level: level::SECOND_FACTOR, application: None, starts_at: None, follows_new_window: false };
+    pub const PASSKEY: Self = Self { level: level::PASSKEY, ..Self::SECOND_FACTOR };
 
     const fn needs_passkey(&self) -> bool {
         self.level >= level::PASSKEY
@@ -49,7 +52,8 @@ impl EmailService {
         if strongest_factor(user).number() >= reminder.level {
             return Err(AdminRefusal::NoReminderNeeded);
         }
-        if self.shared.policy.has_missed_enrolment(user, self.shared.backend.now()) {
+        let has_window = reminder.follows_new_window && self.admin.is_trial();
+        if !has_window && self.shared.policy.has_missed_enrolment(user, self.shared.backend.now()) {
             return Err(AdminRefusal::EnrolmentMissed);
         }
         if self.shared.backend.settings.holds_emails {

@@ -147,9 +147,7 @@ impl HardwareTokenService {
 
         let serials: Vec<_> = new_tokens.iter().map(|token| token.serial.clone()).collect();
         for token in new_tokens {
-            self.add_token(token)
-                .await
-                .map_err(|error| Interruption::error_at(report.imported, &serials, error.into()))?;
+            self.add_token(token).await.map_err(|error| Interruption::error_at(report.imported, &serials, error))?;
             report.imported += 1;
         }
         Ok(report)

@@ -15,6 +15,7 @@ use postern_core::model::{
     PendingInvitation, RecoveryLink, Refusal, Secret, User,
 };
 use postern_core::rules::limits;
+use postern_identity::Device;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{
     UserEdit, address_of, checked_display_name, has_address, load_issuer, set_address, tables,
@@ -394,8 +395,13 @@ impl AccountService {
         let id = self.targets.find_for(AccountAction::EndSessions, account).await?.id;
         self.targets
             .update_account(id, |edit| {
+                let change = self.targets.notified_change(AccountChange::SessionsEnded);
+                let tokens = edit.user.admin_tokens().iter();
+                let event = tokens.fold(change.event.change("device", Some("all"), None), |event, token| {
+                    event.change("admin_token", Some(&token.name), None)
+                });
                 assurance::end_sessions(&mut edit.user, None);
-                Ok(self.targets.notified_change(AccountChange::SessionsEnded))
+                Ok(Change { event, ..change })
             })
             .await
     }
@@ -412,8 +418,12 @@ impl AccountService {
         }
         self.targets
             .update_account(id, |UserEdit { user, .. }| {
+                let change = self.targets.notified_change(AccountChange::SessionsEnded);
+                let browsers = Device::of_sessions(&self.shared.backend, user, |_| Vec::new());
+                let found = browsers.into_iter().find(|browser| browser.handle == device);
+                let name = found.map_or_else(|| device.to_string(), |found| found.browser.to_string());
                 assurance::revoke_device(user, device);
-                Ok(self.targets.notified_change(AccountChange::SessionsEnded))
+                Ok(Change { event: change.event.change("device", Some(&name), None), ..change })
             })
             .await
     }

@@ -114,10 +114,11 @@ impl ApiKeyService {
         self.admin
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
-                if !api_key.needs_admin_to_resume() {
-                    api_key.suspended_by = Some(SuspensionCause::Admin);
-                    self.save(tx, &api_key, self.event(Action::ApiKeySuspended, &api_key)).await?;
+                if api_key.needs_admin_to_resume() {
+                    return tx.rollback_with(());
                 }
+                api_key.suspended_by = Some(SuspensionCause::Admin);
+                self.save(tx, &api_key, self.event(Action::ApiKeySuspended, &api_key)).await?;
                 Ok(())
             })
             .await

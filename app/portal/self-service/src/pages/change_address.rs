@@ -1,5 +1,6 @@
 //! `/account/address`: asks for a new email address, then for the code that was sent to it.
 
+use postern_core::assurance::OwnerAction;
 use postern_core::factor::email_code::Purpose;
 use postern_identity::email::CodeForm;
 use postern_sign_in::factors::email::EmailCode;
@@ -23,6 +24,9 @@ pub fn routes() -> Router<AccountPages> {
 
 async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
     let state = &me.state;
+    if accounts.identity.policy.is_reserved_for_admins(OwnerAction::ChangeAddress, state.user()) {
+        return Ok(Reply::flash(Refusal::AdminOnly, Page::PROFILE));
+    }
     let current = state.account_address()?.to_string();
     let flash = me.flash(PAGE).await?;
     let pending = accounts.email_codes.pending(&me.account, Purpose::ChangeAddress).await?;

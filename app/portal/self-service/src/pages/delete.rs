@@ -1,5 +1,6 @@
 //! `/account/delete`: deletes the account after the user confirms by entering their email address.
 
+use postern_core::assurance::OwnerAction;
 use postern_core::rules::Availability;
 use postern_web::ui::prelude::*;
 
@@ -16,8 +17,11 @@ pub fn routes() -> Router<AccountPages> {
     Router::new().route(PAGE.path(), get(load_page)).merge(form::<Delete>(PAGE).summary(summarize))
 }
 
-async fn load_page(me: SignedIn) -> UiResult {
+async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
     let state = &me.state;
+    if accounts.identity.policy.is_reserved_for_admins(OwnerAction::Delete, state.user()) {
+        return Ok(Reply::flash(Refusal::AdminOnly, Page::PROFILE));
+    }
     let address = state.account_address()?.to_string();
     let warnings: Vec<_> = state.enrolled().chain(state.suspended()).filter_map(vault_warning).collect();
     let page = view! { <DeletePage address is_reserved=state.has_second_factor() warnings /> };

@@ -26,6 +26,7 @@ pub fn routes() -> Router<AccountPages> {
 }
 
 /// The view model of the page.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct LostDevice {
     pub methods: Vec<Method>,
     pub codes_left: usize,

@@ -314,6 +314,7 @@ step-up-intro-application = Bevor Sie { $host } öffnen können, müssen Sie Ihr
 step-up-intro-change = Zum Schutz Ihres Kontos prüfen wir vor wichtigen Änderungen, ob Sie es wirklich sind.
 step-up-intro-resumed = Sobald Sie Ihre Identität bestätigt haben, schließen wir die folgende Aktion ab.
 step-up-action = Aktion
+    .trial = Im Audit-Log wird stehen
 step-up-expires = Diese Anfrage läuft in { $time } ab.
     .elapsed = Diese Anfrage ist abgelaufen.
 step-up-back = Abbrechen und nichts ändern

@@ -314,6 +314,7 @@ step-up-intro-application = Before you can open { $host }, you need to confirm i
 step-up-intro-change = To protect your account, we check that it’s really you before important changes.
 step-up-intro-resumed = Once you have confirmed it’s you, we will finish the action below.
 step-up-action = Action
+    .trial = The audit log will say
 step-up-expires = This request expires in { $time }.
     .elapsed = This request has expired.
 step-up-back = Cancel and change nothing

@@ -314,6 +314,7 @@ step-up-intro-application = Pour ouvrir { $host }, vous devez confirmer votre id
 step-up-intro-change = Pour protéger votre compte, nous vérifions qu’il s’agit bien de vous avant toute modification importante.
 step-up-intro-resumed = Une fois votre identité confirmée, nous terminerons l’action ci-dessous.
 step-up-action = Action
+    .trial = Le journal d’audit indiquera
 step-up-expires = Cette demande expire dans { $time }.
     .elapsed = Cette demande a expiré.
 step-up-back = Annuler sans rien modifier

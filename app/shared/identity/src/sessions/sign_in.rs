@@ -1,8 +1,10 @@
 //! Completes a sign-in by adding a session to the account's record. A sign-in is *pending* while the user has entered
 //! the email code, but has not finished the remaining steps, such as a second factor.
 
+use std::time::Duration;
+
 use postern_core::engine::{InternalError, Result};
-use postern_core::factor::email_code::{self, KIND as EMAIL};
+use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::metrics;
 use postern_core::model::{
     ActionCounts, BrowserId, DeviceHandle, EmailAddress, FactorLevel, FormerAddress, OpenedApplications, PendingSignIn,
@@ -80,26 +82,24 @@ pub struct CompletedSignIn {
 }
 
 impl SessionService {
-    /// Returns a copy of `context` whose session lasts long enough for the user to enter an email code and a second
-    /// factor, if possible. The caller must save the session.
+    /// Returns a copy of `context` whose session lasts for the next step of a sign-in, which takes up to `needed`. The
+    /// caller must save the session.
     ///
-    /// The session of a visitor who has tried out a method keeps its end, because those methods must neither outlive
-    /// it nor vanish before the sign-in is complete. Any other session that would end too soon is restarted. It keeps
-    /// its handle, so its rate limits and notes still apply.
-    ///
-    /// # Errors
-    /// Fails if the visitor's record is unreadable.
-    pub async fn with_time_to_sign_in(&self, context: &SessionContext) -> Result<SessionContext, InternalError> {
+    /// A visitor's session is never simply extended, because the factors that the visitor has tried out would then live
+    /// longer too. If the session would end too soon, it is restarted without those factors, which the sign-in would
+    /// delete anyway. The restarted session keeps its handle, so its rate limits and notes still apply.
+    pub fn with_time_to_sign_in(&self, context: &SessionContext, needed: Duration) -> SessionContext {
         let now = self.backend.now();
-        let needed_until = now + email_code::LIFETIME + limits::PENDING_SIGN_IN_LIFETIME;
-        if context.is_signed_in()
-            || needed_until <= context.session.expires_at
-            || self.repository.load(context.session.user, now).await?.is_some()
-        {
-            return Ok(context.clone());
+        if context.is_signed_in() || now + needed <= context.session.expires_at {
+            return context.clone();
         }
-        let session = Session { started_at: now, expires_at: now + SESSION_LIFETIME, ..context.session.clone() };
-        Ok(SessionContext { session, ..context.clone() })
+        let session = Session {
+            user: self.backend.entropy.id(),
+            started_at: now,
+            expires_at: now + SESSION_LIFETIME,
+            ..context.session.clone()
+        };
+        SessionContext { session, ..context.clone() }
     }
 
     /// Returns this session's pending sign-in, and the account that it is for. Returns `None` if there is no pending

@@ -137,8 +137,11 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
     with_totp(&app).await;
     assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::NoReminderNeeded);
 
-    let passkey =
-        Reminder { level: 3, application: Some("Payroll".to_owned()), starts_at: Some(app.now() + HOUR * 48) };
+    let passkey = Reminder {
+        application: Some("Payroll".to_owned()),
+        starts_at: Some(app.now() + HOUR * 48),
+        ..Reminder::PASSKEY
+    };
     admin.email().remind(&ADA, &passkey).await.done();
     let email = app.emails().await.pop().expect("a reminder");
     let text = email.text.expose();
@@ -163,6 +166,13 @@ async fn person_who_has_missed_enrolment_is_reminded_only_in_a_new_window() {
     let selection = Selection::People(vec![ada]);
     let preview = admin.people().preview_bulk_action(AccountAction::Remind, None, selection).await.done();
     assert_eq!(preview.entries[0].skip, Some(Skip::Refused(AdminRefusal::EnrolmentMissed)));
+
+    // A trial does not store the window that its change opens first.
+    let trial = admin.clone().map(|mut it| {
+        it.admin = it.for_trial(postern_identity::audit::Trial::default());
+        it
+    });
+    trial.email().remind(&ADA, &Reminder { follows_new_window: true, ..Reminder::PASSKEY }).await.done();
     assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::EnrolmentMissed);
 
     admin.accounts().open_enrolment_window(&ADA).await.done();

@@ -194,7 +194,7 @@ async fn test_email_is_audited_as_sent_only_if_the_mail_server_took_it() {
 
     let query = AuditQuery { action: Some("email".to_owned()), ..AuditQuery::default() };
     let events = admin.audit().events(&query, None).await.done().items;
-    let events: Vec<_> = events.iter().map(|event| (event.action.to_string(), event.detail.as_deref())).collect();
+    let events: Vec<_> = events.iter().map(|event| (event.action.clone(), event.detail.as_deref())).collect();
     assert_eq!(events, [("email.test_failed".to_owned(), Some(NO_MAILBOX))]);
 }
 

@@ -40,12 +40,20 @@ async fn ask_to_save(portal: &mut PopulatedConsole, draft: &str, inputs: Fields<
 async fn path_rule_is_described_as_it_would_be_stored() {
     let mut portal = console().await;
     for (draft, expected) in [
-        ("path=/open/&admits=anyone&level=0", "/open · Anyone · No sign-in"),
-        ("path=/hr/&admits=chosen&group=interns&level=3", "/hr · interns · Passkey"),
+        ("path=/open/&admits=anyone&level=0", "Added: /open · Anyone · No sign-in"),
+        ("path=/hr/&admits=chosen&group=interns&level=3", "Added: /hr · interns · Passkey"),
     ] {
         let page = ask_to_save(&mut portal, &format!("change=rule&{draft}"), &[]).await;
         assert_eq!(page.texts(".action-summary dd"), ["ada.byron changed the settings of Notes.", expected]);
+        assert_eq!(page.text().contains("Anyone will be able to open /open"), draft.contains("anyone"));
     }
+}
+
+#[tokio::test]
+async fn change_of_a_list_says_what_is_added_and_what_is_removed() {
+    let page = ask_to_save(&mut console().await, "group=interns&level=1", &[]).await;
+
+    assert_eq!(page.texts(".action-summary dd")[1..], ["Removed: staff Added: interns"]);
 }
 
 #[tokio::test]
@@ -59,7 +67,7 @@ async fn long_rule_is_shown_whole_although_the_audit_log_cuts_it() {
 
     let draft = format!("change=rule&path=/hr&admits=chosen&level=0&group={}", names.join("&group="));
     let page = ask_to_save(&mut portal, &draft, &[]).await;
-    assert_eq!(page.texts(".action-summary dd")[1], format!("/hr · {}", names.join(", ")));
+    assert_eq!(page.texts(".action-summary dd")[1], format!("Added: /hr · {}", names.join(", ")));
 
     portal.browser.answer_step_up(&mut admin_key()).await;
     let events = portal.app.services().admin.audit().events(&AuditQuery::default(), None).await.expect("events").items;
@@ -167,4 +175,42 @@ async fn administrator_can_make_more_than_a_hundred_changes_in_an_hour() {
         assert_eq!(response.path, NEW_GROUP, "{ADA} was stopped at change {number}");
         portal.app.advance(6);
     }
+}
+
+#[tokio::test]
+async fn invitation_that_would_now_create_a_group_asks_again() {
+    const INVITE: &str = "/forms/admin/invitations/invite";
+    let mut portal = console().await;
+    ask(&mut portal, INVITE, &[("address", "zoe@example.org"), ("username", "zoe"), ("groups", "interns")]).await;
+    let admin = portal.app.services().organisation.management.clone();
+    let renamed = GroupFields { name: Some("trainees".to_owned()), description: None };
+    admin.groups().change(&"interns".parse().expect("a name"), &renamed).await.expect("a group");
+
+    let response = portal.browser.answer_step_up(&mut admin_key()).await;
+
+    assert_eq!(response.location().as_deref(), Some("/step-up"));
+    assert!(admin.inspection().account(&"zoe").await.is_err());
+    portal.browser.answer_step_up(&mut admin_key()).await;
+    admin.inspection().account(&"zoe").await.expect("an account");
+}
+
+#[tokio::test]
+async fn signing_somebody_out_says_on_which_devices() {
+    let mut portal = console().await;
+    let fields = [("id", "colleague"), ("action", "end-sessions")];
+
+    let page = ask(&mut portal, "/forms/admin/person/change", &fields).await;
+
+    assert_eq!(page.texts(".action-summary dd")[1..], ["All devices"]);
+}
+
+#[tokio::test]
+async fn suspending_a_suspended_key_needs_no_passkey() {
+    let mut portal = console().await;
+    let key = portal.fill_in("{key}");
+    portal.app.services().admin.api_keys().suspend(&key).await.expect("a key");
+
+    let response = portal.browser.post_form("/forms/admin/api-keys/suspend", &[("id", &key)]).await;
+
+    assert_eq!(portal.browser.follow(response).await.path, "/admin/api-keys");
 }

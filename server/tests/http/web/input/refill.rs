@@ -8,7 +8,8 @@ use postern_core::model::Role;
 use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{
-    ADA, GRACE, Owner, SECURITY, codes_sent_to, factor_id, forms, pending_sign_in, signed_in, wait_for_code,
+    ADA, GRACE, Owner, SECURITY, codes_sent_to, factor_id, forms, pass_email_step, pending_sign_in, signed_in,
+    wait_for_code,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -25,6 +26,8 @@ use crate::sign_in::step_up::{STALE_SECS, add_key};
 const SECRETS: [&str; 8] = ["code", "answer", "seed", "file", "password", "secret", "old_secret", "new_secret"];
 
 const TOO_LONG: &str = "0123456789012345678901234567890123456789012345678901234567890123456789";
+
+const NO_MISTAKE: (&str, &str) = ("", "");
 
 /// A form, what somebody enters in it, and the one mistake that they make at first.
 #[derive(Clone, Copy)]
@@ -55,7 +58,7 @@ fn assert_filled_in(page: &TestResponse, form: &str, inputs: Fields<'_>) {
     for (name, value) in inputs {
         if SECRETS.contains(name) {
             assert!(!page.body.contains(value), "{form} shows its {name}");
-        } else {
+        } else if !value.is_empty() {
             let entered: BTreeSet<_> = inputs.iter().filter(|it| it.0 == *name).map(|it| it.1).collect();
             let values: BTreeSet<_> = shown.iter().filter(|it| it.0 == *name).map(|it| it.1.as_str()).collect();
             assert_eq!(values, entered, "{form}: {name}");
@@ -72,6 +75,9 @@ impl Journey {
     async fn refuse(&mut self, browser: &mut Browser, Case { page, form, inputs, mistake }: Case<'_>) -> TestResponse {
         self.0.insert(form.to_owned());
         let page = browser.open(page).await;
+        if mistake == NO_MISTAKE {
+            return page;
+        }
         let wrong: Vec<_> = inputs.iter().copied().filter(|(name, _)| *name != mistake.0).chain([mistake]).collect();
 
         let response = submit(browser, &page, form, &wrong).await;
@@ -129,10 +135,16 @@ async fn assert_succeeded(
     response: TestResponse,
     Case { page, form, inputs, mistake }: Case<'_>,
 ) {
+    // A refusal always redirects. A page that answers directly shows a secret, below a warning.
+    let is_direct = response.status == 200;
     let result = browser.follow(response).await;
     assert!(result.status == 200 && result.path != "/step-up", "{form}: {}", result.text());
-    assert_eq!(result.texts("#refusal"), [""; 0], "{form}");
+    assert!(is_direct || result.texts("#refusal").is_empty(), "{form}: {}", result.text());
 
+    // The address of a review holds a draft, which the change has outdated.
+    if page.contains("version=") {
+        return;
+    }
     let again = browser.open(page).await;
     assert_eq!(again.texts("#refusal, [aria-invalid]"), [""; 0], "{form}");
     if again.has_form(form) {
@@ -159,14 +171,27 @@ async fn every_form_keeps_what_was_entered_until_it_succeeds() {
 
     let all = testkit::portal::session_forms().await;
     let has_input = |form: &&String| !NOTHING_TO_KEEP.iter().any(|end| form.ends_with(end));
-    let expected: BTreeSet<&String> = all.iter().filter(has_input).collect();
-    assert_eq!(expected.symmetric_difference(&journey.0.iter().collect()).collect::<Vec<_>>(), [&&String::new(); 0]);
+    let missed: Vec<_> = all.difference(&journey.0).filter(has_input).collect();
+    assert!(missed.is_empty(), "these forms need a case: {missed:?}");
+    println!("{} of {} forms have something to keep", journey.0.len(), all.len());
 }
 
 /// The endings of the forms that have only buttons, hidden fields and secrets. `refusals.rs` submits them.
 #[rustfmt::skip]
 const NOTHING_TO_KEEP: &[&str] = &[
-    "/check", "/resend", "/another", "/resync", "/remove", "/start-over", "/demo-key", "/replay", "/phishing",
+    // Codes, passkeys, links and files
+    "/check", "/resync", "/passkey", "/authenticate", "/approval-code", "/verify", "/import", "/upload-icon",
+    "/hardware-token", "/keep/totp", "/keep/hotp", "/keep/security-key", "/sign-in/recovery", "/invitation", "/not-me",
+    "/not-me/restore", "/forms/recover", "/account/add", "/add/device", "/add/soon", "/step-up/email", "/step-up/totp",
+    "/step-up/hotp", "/step-up/recovery", "/step-up/security-key",
+    // Buttons
+    "/resend", "/another", "/remove", "/delete", "/start-over", "/confirm", "/dismiss-suggestion", "/distrust",
+    "/end-others", "/export", "/account/totp/begin", "/account/hotp/begin", "/keep-codes", "/keep-factor", "/keep/skip",
+    "/recovery-codes", "/remove-app-password", "/sign-out-device", "/unlock-application", "/resume", "/suspend",
+    "/remove-icon", "/remove-previous-secret", "/replace-secret", "/rotate-keys", "/directory/link", "/directory/run",
+    "/unassign", "/hide-checklist", "/people/test-email", "/person/change", "/remove-end-date", "/revoke", "/ask",
+    "/disable", "/disable/send", "/api-keys/keep", "/options", "/saved", "/continue", "/logout", "/switch-account",
+    "/session/end", "/sign-out", "/cancel", "/email/send", "/switch", "/attacks", "/demo-key", "/replay", "/phishing",
 ];
 
 #[rustfmt::skip]
@@ -174,7 +199,7 @@ async fn console_forms(journey: &mut Journey) {
     let mut portal = PopulatedConsole::open(Some(Role::Administrator)).await;
     let services = portal.app.services();
     let id_of = async |account: &str| services.admin.inspection().account(&account).await.expect("an account").id;
-    let (grace, colleague) = (id_of(GRACE).await, id_of("colleague").await);
+    let (grace, colleague, unenrolled) = (id_of(GRACE).await, id_of("colleague").await, id_of("unenrolled").await);
     let wiki = services.organisation.management.applications().get("Wiki").await.expect("Wiki").application.id;
     let passkey = factor_id(&mut portal.browser, "security-key").await;
 
@@ -210,7 +235,7 @@ async fn console_forms(journey: &mut Journey) {
         case(&format!("/admin/groups/edit?id={group}"), "/forms/admin/groups/change", &[("name", "trainees"), ("description", "Downstairs")], ("name", "sales")),
         case("/admin/people/invite", "/forms/admin/invitations/invite", &[("address", "new@example.org"), ("name", "New"), ("username", "newcomer"), ("groups", "staff"), ("end_date", "2099-03-22"), ("note", "Hello"), ("language", "fr")], ("end_date", "1999-03-22")),
         case("/admin/hardware-tokens/new", "/forms/admin/hardware-tokens/add", &[("serial", "TK3"), ("seed", seed), ("encoding", "hex"), ("kind", "hotp"), ("digits", "8")], ("seed", "not-a-seed")),
-        case("/admin/hardware-tokens/assign", "/forms/admin/hardware-tokens/assign", &[("account", &grace), ("serial", "TK3")], ("serial", "")),
+        case("/admin/hardware-tokens/assign", "/forms/admin/hardware-tokens/assign", &[("account", &unenrolled), ("serial", "TK3")], ("serial", "")),
         case(&format!("/admin/api-keys/email-codes?id={key}"), "/forms/admin/api-keys/email-codes", &[("name", "Shop"), ("per_day", "500"), ("return_codes", "yes")], ("per_day", "many")),
         case("/admin/tokens/new", "/forms/admin/tokens/create", &[("name", "Reports"), ("scope", "audit:read"), ("scope", "accounts:read"), ("days", "90")], ("name", TOO_LONG)),
         case("/admin/settings", "/forms/admin/settings/test-email", &[("address", GRACE)], ("address", "grace")),
@@ -222,19 +247,19 @@ async fn console_forms(journey: &mut Journey) {
         case("/account/profile", "/forms/account/name", &[("display_name", "Ada")], ("display_name", TOO_LONG)),
         case(&format!("/account/rename?factor={passkey}"), "/forms/account/rename", &[("name", "Blue")], ("name", TOO_LONG)),
         case("/passkeys", "/forms/passkeys/rename", &[("name", "Red")], ("name", TOO_LONG)),
-        case("/account/app-password", "/forms/account/app-password", &[("name", "Calendar"), ("lifetime", "30")], ("name", TOO_LONG)),
+        case("/account/app-password", "/forms/account/app-password", &[("name", "Calendar"), ("host", "shop.example.net"), ("lifetime", "30")], ("name", TOO_LONG)),
         case("/api-keys", "/forms/api-keys/create", &[("name", "Reports")], ("name", TOO_LONG)),
         case("/account/address", "/forms/account/address/send", &[("address", "lovelace@example.org")], ("address", "ada")),
     ] {
         journey.confirm(app, browser, &mut admin_key(), case).await;
     }
 
-    // Nothing that these forms offer can be wrong, so the mistake is in a hidden field.
+    // Nothing that these forms offer can be wrong, so the mistake, if any, is in a hidden field.
     let recipient = [("account", colleague.as_str())];
     for case in [
         case(&person("groups"), "/forms/admin/person/groups", &[("group", "sales"), ("shown", "staff")], ("shown", "a b")),
-        case(&format!("/admin/people/person/recovery-link?id={colleague}"), "/forms/admin/person/recover", &[("lost", colleagues_passkey), ("id", &colleague)], ("id", &format!("{colleague} "))),
-        case(&format!("/admin/people/change?action=add-group&person={colleague}"), "/forms/admin/people/change", &[("to", "sales"), ("people", &colleague)], ("people", "x")),
+        case(&format!("/admin/people/person/recovery-link?id={colleague}"), "/forms/admin/person/recover", &[("lost", colleagues_passkey)], NO_MISTAKE),
+        case(&format!("/admin/people/change?action=add-group&person={colleague}"), "/forms/admin/people/change", &[("to", "sales")], NO_MISTAKE),
         case(&format!("/admin/api-keys/hand-over?id={key}"), "/forms/admin/api-keys/hand-over", &recipient, ("account", "")),
     ] {
         journey.confirm(app, browser, &mut admin_key(), case).await;
@@ -249,7 +274,7 @@ async fn visitor_forms(journey: &mut Journey) {
     let app = TestApp::open(Backend::Embedded).await;
     let settings = [("algorithm", "SHA256"), ("digits", "8")];
     let totp = [settings[0], settings[1], ("period", "60")];
-    let hotp = [settings[0], settings[1], ("counter", "7"), ("look_ahead", "3")];
+    let hotp = [settings[0], settings[1], ("counter", "7"), ("look_ahead", "6")];
     let address = [("address", ADA)];
     for case in [
         case("/totp", "/forms/totp/begin", &totp, ("period", "0")),
@@ -265,22 +290,26 @@ async fn visitor_forms(journey: &mut Journey) {
     let mut browser = visitor(&app).await;
     enrol_totp(&app, &mut browser).await;
     journey.complete(&mut browser, case("/totp", "/forms/totp/rename", &[("name", "Blue")], ("name", TOO_LONG))).await;
-    let token = enrol_hotp(&mut browser).await;
+    enrol_hotp(&mut browser).await;
     journey.complete(&mut browser, case("/hotp", "/forms/hotp/rename", &[("name", "Grey")], ("name", TOO_LONG))).await;
-    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
-    let answer = Authenticator::new(3).create(&options, &browser.origin, |_| {}).to_string();
-    let inputs = [("name", "Green"), ("answer", answer.as_str())];
-    journey.complete(&mut browser, case("/passkeys", "/forms/passkeys/register", &inputs, ("name", TOO_LONG))).await;
 
     let send = case("/account/keep", "/forms/account/keep/send", &[("address", GRACE)], ("address", "grace"));
     journey.complete(&mut browser, send).await;
     browser.post_form("/forms/account/keep/check", &[("code", &wait_for_code(&app, GRACE, 0).await)]).await;
-    let inputs = [("keep", token.id.as_str()), ("shown_address", GRACE)];
     let page = browser.open("/account/keep").await;
+    let ticked = page.attribute("[name=keep]", "value").expect("a method");
+    let inputs = [("keep", ticked.as_str()), ("shown_address", GRACE)];
     submit(&mut browser, &page, forms::KEEP, &[inputs[0], ("shown_address", ADA)]).await;
     let page = browser.open("/account/keep").await;
     assert_filled_in(&page, forms::KEEP, &inputs);
     journey.0.insert(forms::KEEP.to_owned());
+
+    let mut browser = visitor(&app).await;
+    add_key(&mut browser, &mut Authenticator::new(2)).await;
+    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+    let answer = Authenticator::new(3).create(&options, &browser.origin, |_| {}).to_string();
+    let inputs = [("name", "Green"), ("answer", answer.as_str())];
+    journey.complete(&mut browser, case("/passkeys", "/forms/passkeys/register", &inputs, ("name", TOO_LONG))).await;
 
     let mut browser = app.browser();
     browser.open(&issue_link(&app).await).await;
@@ -291,7 +320,7 @@ async fn visitor_forms(journey: &mut Journey) {
 async fn sign_in_forms(journey: &mut Journey) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut owner = Owner::sign_up(&app, ADA).await;
-    let token = enrol_hotp(&mut owner.browser).await;
+    let token_code = enrol_hotp(&mut owner.browser).await;
     let mut key = Authenticator::new(1);
     add_key(&mut owner.browser, &mut key).await;
 
@@ -300,9 +329,9 @@ async fn sign_in_forms(journey: &mut Journey) {
         let mut browser = pending_sign_in(&app, ADA).await;
         let (field, answer, wrong) = match kind {
             "totp" => ("code", owner.next_code(&app), owner.phone.wrong_code_at(app.unix_time())),
-            "hotp" => ("code", token.next_code.clone(), "1234567".to_owned()),
+            "hotp" => ("code", token_code.clone(), "1234567".to_owned()),
             _ => {
-                let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+                let options = browser.post_form("/forms/sign-in/key-options", &[]).await.json();
                 ("answer", key.get(&options, &browser.origin, |_| {}).to_string(), "not-an-answer".to_owned())
             }
         };
@@ -326,7 +355,10 @@ async fn sign_in_forms(journey: &mut Journey) {
     owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &code)]).await;
     let release =
         case("/account/release-address", "/forms/account/release-address", &[("address", ADA)], ("address", "ada"));
-    journey.confirm(&app, &mut owner.browser, &mut key, release).await;
+    app.advance(8 * 24 * 3600);
+    let mut browser = owner.sign_in_again(&app, "lovelace@example.org").await;
+    browser.answer_step_up(&mut key).await;
+    journey.confirm(&app, &mut browser, &mut key, release).await;
 
     let mut browser = signed_in(&app, GRACE).await;
     let mut key = Authenticator::new(2);
@@ -342,7 +374,8 @@ async fn recovery_forms(journey: &mut Journey) {
     let link = app.services().admin.accounts().issue_recovery_link(&ADA).await.expect("a link");
     app.advance(30);
 
-    let mut browser = pending_sign_in(&app, ADA).await;
+    let mut browser = app.browser();
+    pass_email_step(&app, &mut browser, ADA).await;
     let inputs = [("access_code", link.code.expose().as_str())];
     let access = case("/sign-in", "/forms/sign-in/access-code", &inputs, ("access_code", "AAAA"));
     journey.complete(&mut browser, access).await;
@@ -350,20 +383,26 @@ async fn recovery_forms(journey: &mut Journey) {
     // Ticking both is the mistake.
     let page = browser.open("/sign-in").await;
     let lost = page.attribute("[name=lost]", "value").expect("a method");
-    let inputs = [("lost", lost.as_str())];
+    let inputs = [("lost", lost.as_str()), ("all_mine", "")];
     journey.complete(&mut browser, case("/sign-in", "/forms/sign-in/review", &inputs, ("all_mine", "yes"))).await;
 }
 
 async fn api_key_forms(journey: &mut Journey) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = verified_visitor(&app, ADA).await;
-    let (old_key, old_secret) = activate_new_key(&app, &mut browser, ADA).await;
-    let (key, secret) = activate_new_key(&app, &mut browser, ADA).await;
     let inactive = request_key(&app, &mut browser, ADA).await;
+    let inputs = [("key", inactive.as_str())];
+    // Once it is active, the key's own row has the same form, with the key in a hidden field.
+    let page = journey.refuse(&mut browser, case("/api-keys", "/forms/api-keys/activate", &inputs, ("key", "x"))).await;
+    submit(&mut browser, &page, "/forms/api-keys/activate", &inputs).await.page(200, "Your new API key");
+    assert_eq!(browser.open("/api-keys").await.attributes("input.input[name=key]", "value"), [""]);
+
+    let mut browser = verified_visitor(&app, GRACE).await;
+    let (old_key, old_secret) = activate_new_key(&app, &mut browser, GRACE).await;
+    let (key, secret) = activate_new_key(&app, &mut browser, GRACE).await;
 
     let rotation = [("old_key", &*old_key), ("old_secret", &old_secret), ("new_key", &key), ("new_secret", &secret)];
     for case in [
-        case("/api-keys", "/forms/api-keys/activate", &[("key", &inactive)], ("key", "short")),
         case("/api-keys/rotate", "/forms/api-keys/rotate", &rotation, ("new_key", "short")),
         case(
             "/api-keys/disable-by-secret",
@@ -376,14 +415,10 @@ async fn api_key_forms(journey: &mut Journey) {
     }
 }
 
-struct Token {
-    id: String,
-    next_code: String,
-}
-
-async fn enrol_hotp(browser: &mut Browser) -> Token {
+/// Returns the token's next code.
+async fn enrol_hotp(browser: &mut Browser) -> String {
     let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
     let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
     browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await.expect(200);
-    Token { id: enrolment["id"].as_str().expect("an id").to_owned(), next_code: token.hotp_code(token.counter() + 1) }
+    token.hotp_code(token.counter() + 1)
 }

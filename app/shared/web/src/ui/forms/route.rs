@@ -17,10 +17,10 @@ use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{StatusCode, Uri};
-use leptos::prelude::provide_context;
+use leptos::prelude::{provide_context, use_context};
 use parking_lot::Mutex;
 use postern_core::metrics;
-use postern_core::model::{Language, Refusal};
+use postern_core::model::{FactorKind, Language, Refusal};
 use postern_identity::audit::Trial;
 use postern_identity::i18n::{self, Locale};
 use url::form_urlencoded;
@@ -35,7 +35,7 @@ use crate::session::{ActiveSession, LazySession, ReportsChange, StartSession};
 use crate::ui::browser_nonce::NonceCookie;
 use crate::ui::flash::{FormAgain, FormRefusal, NextPage};
 use crate::ui::path::Page;
-use crate::ui::step_up::pending::{PendingStepUp, shown_nonce};
+use crate::ui::step_up::pending::{Confirmation, PendingStepUp, shown_nonce};
 use crate::ui::visitor::{Visitor, store_flash};
 use crate::ui::{ActionSummary, FormBody, ReturnAddress, UiError, UiResult, keep_opener, site};
 
@@ -275,6 +275,15 @@ impl FormOptions {
                     Err(reply) => return Ok(reply.into_response()),
                 };
                 provide_context(FormBody(body.clone()));
+                if let Some(with) = Box::pin(self.needs_another_step_up(options, &body)).await {
+                    return Box::pin(self.refuse(
+                        options,
+                        &visitor,
+                        &body,
+                        FormRefusal::Shared(Refusal::StepUp { with }),
+                    ))
+                    .await;
+                }
             }
             // Set the step-up cookie to the nonce of the form that this step-up page was showing. After a wrong code,
             // the page then shows the same action again, even if another tab has submitted a different form meanwhile.
@@ -306,6 +315,18 @@ impl FormOptions {
         };
         metrics::best_effort("message", cleared);
         Ok(response)
+    }
+
+    /// If the written summary of a resumed console form is no longer true, returns the kinds of factor to ask for
+    /// again. A trial is compared when it commits, and a file has the digest of its preview.
+    async fn needs_another_step_up(&self, options: &FormPage, body: &Bytes) -> Option<Vec<FactorKind>> {
+        let Confirmation { summaries, accepted_kinds, .. } = use_context()?;
+        if !options.page.is_admin() || options.is_tried || self.file.is_some() {
+            return None;
+        }
+        // After an error, the form itself says what is wrong.
+        let current = options.summarize(body, options.refused_form(&self.path, body).is_sealed()).await.ok()?;
+        (current != summaries).then_some(accepted_kinds)
     }
 
     /// Sends the browser back to a refused form, or on to a step-up if that is what the form needs.

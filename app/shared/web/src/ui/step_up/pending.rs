@@ -8,7 +8,7 @@ use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
 use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::{InternalError, RecordKey};
-use postern_core::model::{FactorId, FactorKind, Timestamp};
+use postern_core::model::{FactorId, FactorKind, Language, Timestamp};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
@@ -17,7 +17,7 @@ use crate::ui::browser_nonce::{NonceCookie, is_nonce};
 use crate::ui::components::{STEP_UP_FIELD, ShownStepUp};
 use crate::ui::flash::{FlashContent, Outcome};
 use crate::ui::path::{Page, parameter};
-use crate::ui::{ErrorPage, FormBody, RefusedForm, Reply, Visitor, with_return_address};
+use crate::ui::{ActionSummary, ErrorPage, FormBody, RefusedForm, Reply, Visitor, with_return_address};
 
 const NOTE: &str = "pending-step-up";
 
@@ -32,6 +32,9 @@ pub struct Confirmation {
     pub factor: FactorId,
     /// The [changes](RefusedForm::changes) that the page described.
     pub changes: Vec<String>,
+    /// What the page said.
+    pub(in crate::ui) summaries: Vec<(Language, ActionSummary)>,
+    pub(in crate::ui) accepted_kinds: Vec<FactorKind>,
 }
 
 /// A form submission interrupted by a step-up.
@@ -76,7 +79,8 @@ impl PendingStepUp {
         let nonce_hash = hash_nonce(&nonce);
         let has_room = notes.reserve(&visitor.context, NOTE, MAX_FORMS).await?;
         let note = if has_room { own_note(&nonce_hash) } else { NOTE.to_owned() };
-        let has_changed = use_context().is_some_and(|Confirmation { changes, .. }| changes != form.changes);
+        let has_changed =
+            use_context().is_some_and(|it: Confirmation| it.changes != form.changes || it.summaries != form.summaries);
         let expires_at = visitor.site.now() + NOTE_LIFETIME;
         let pending =
             Self { form, accepted_kinds, has_changed, expires_at, verified_with: None, nonce, nonce_hash, note };
@@ -173,7 +177,8 @@ impl PendingStepUp {
         };
         pending.delete_note(visitor).await?;
 
-        provide_context(Confirmation { factor, changes: pending.form.changes.clone() });
+        let RefusedForm { changes, summaries, .. } = pending.form.clone();
+        provide_context(Confirmation { factor, changes, summaries, accepted_kinds: pending.accepted_kinds });
         // A session can store only one sealed body. This form's body is missing if a form in another tab has replaced
         // it.
         Ok(body.ok_or_else(|| pending.form.show_again(FlashContent::Done(Outcome::FormExpired))))

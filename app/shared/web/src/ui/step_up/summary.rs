@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// Describes what a form will do, such as deleting a particular account. The user reads this on the step-up page, and
 /// authorises the action by verifying a factor there.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[must_use]
 pub struct ActionSummary {
     /// The name of the action, such as "Delete account".
