@@ -14,6 +14,7 @@ use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
+use crate::invariants;
 use crate::openapi::OpenApi;
 
 pub use crate::response::TestResponse;
@@ -142,6 +143,7 @@ impl Browser {
         let status = raw_response.status().as_u16();
         let headers = raw_response.headers().clone();
         let response = TestResponse { status, headers, body: raw_response.text().await?, path };
+        invariants::check(&response);
         for cookie in response.cookies() {
             let (pair, attributes) = cookie.split_once(';').unwrap_or((&cookie, ""));
             let (name, value) = pair.split_once('=').expect("a cookie");

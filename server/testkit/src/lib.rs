@@ -15,6 +15,7 @@ pub mod directory_server;
 pub mod dirsrv;
 pub mod fake_directory;
 pub mod faulty_store;
+pub mod invariants;
 pub mod mfa_api;
 pub mod openapi;
 pub mod phone;

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use postern_admin::AdminError;
 use postern_management::{ChangeReport, LevelStart, ReviewedChange};
+use postern_web::ui::flash::FlashContent;
 
 use super::draft::{ChangeKind, Draft};
 use super::effects::Review;
@@ -77,7 +78,8 @@ async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     }
     // The error of an earlier draft does not apply to this one, but the choices that were made with it still do.
     if field!(SaveAccess.draft).submitted().is_some_and(|submitted| submitted != [draft.query()]) {
-        frame.flash = FlashMessage::default();
+        frame.flash.content = FlashContent::Empty;
+        frame.flash.clone().show();
     }
 
     if has_form && !draft.search.trim().is_empty() {

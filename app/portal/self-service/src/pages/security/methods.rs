@@ -89,6 +89,9 @@ pub fn Methods(
     flash: FlashMessage,
     now: Timestamp,
 ) -> impl IntoView {
+    // The offer of recovery codes to a new account has the page's primary button.
+    let is_secondary = flash.outcome() == Some(Outcome::AccountCreated) && !methods.is_empty();
+    let kind = if is_secondary { Kind::Outlined } else { Kind::Filled };
     let (text, email_role) = if methods.is_empty() {
         (t!("account-no-factors"), t!("security-email", "alone"))
     } else if methods.iter().any(|method| method.is_passkey) {
@@ -122,7 +125,7 @@ pub fn Methods(
                 <li class="item"><ItemLabel icon=IconName::Mail name=t!("security-email") facts=email_facts /></li>
             </ul>
             <div class="topic-actions">
-                <ButtonLink label=t!("add-factor-heading") href=returning_to(Page::ADD_FACTOR, PAGE) icon=IconName::Plus />
+                <ButtonLink label=t!("add-factor-heading") href=returning_to(Page::ADD_FACTOR, PAGE) icon=IconName::Plus kind />
                 <a class="topic-link" href=Page::LOST_DEVICE.path()>{t!("lost-title")}</a>
             </div>
         </Topic>

@@ -126,6 +126,9 @@ pub fn AddressCard(
     /// The help text for the address field.
     #[prop(into)]
     hint: String,
+    /// The look of the button.
+    #[prop(optional)]
+    kind: Kind,
 ) -> impl IntoView {
     let field = FormField::of(&send, "address");
     view! {
@@ -140,7 +143,7 @@ pub fn AddressCard(
                     hint=hint
                     autofocus=true
                 >
-                    <Submit label=request_label(t!("email-code-send")) />
+                    <Submit label=request_label(t!("email-code-send")) kind />
                 </TextField>
             </PostForm>
         </Card>

@@ -156,7 +156,7 @@ fn verified_address(
     let open = target.is_none() || edits_address;
     let lede = if target.is_some() { t!("email-code-lesson") } else { address.to_string() };
     let form = edits_address
-        .then(|| view! { <AddressCard send={action::<SendCode>(SCOPE)} hint=t!("email-code-address-hint") /> });
+        .then(|| view! { <AddressCard send={action::<SendCode>(SCOPE)} hint=t!("email-code-address-hint") kind=Kind::Outlined /> });
     let another = (!edits_address).then(|| {
         view! { <ButtonForm repeatable=true action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet /> }
     });
