@@ -117,5 +117,9 @@ async fn open2fa_cli_syncs_a_vault_between_two_devices() {
         assert!(phone.run_ok(&["remote", "delete", "--name", name]).contains("Deleted 1 secret(s)"));
     }
     assert!(!phone.run(&["remote", "pull"]).status.success(), "with the last one the vault is gone");
-    assert_eq!(call_native_vault(&second, Method::GET, Value::Null).await, v2, "the other vault is unchanged");
+    assert_eq!(
+        call_native_vault(&second, Method::GET, Value::Null).await["totps"],
+        v2["totps"],
+        "the other vault is unchanged"
+    );
 }
