@@ -245,3 +245,13 @@ fn english_messages_have_british_spelling() {
         assert_eq!(american, None, "{}", message.id.name);
     }
 }
+
+#[test]
+fn english_messages_have_no_exclamation_mark_or_please() {
+    for name in crates() {
+        for message in parse(&name, Language::English) {
+            let text = format!("{:?} {:?}", message.value, message.attributes).to_lowercase();
+            assert!(!text.contains('!') && !text.contains("please"), "{name}: {}", message.id.name);
+        }
+    }
+}

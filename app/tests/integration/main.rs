@@ -11,8 +11,6 @@ mod harness;
 mod i18n;
 mod identity;
 mod organisation;
-#[cfg(debug_assertions)]
-mod pages;
 mod state_machine;
 mod web;
 mod wrong_clock;

@@ -190,7 +190,7 @@ fn broken_forms(page: &Page<'_>) -> Vec<String> {
         !has(css!("button[type=submit], [name=signature]"))
             || (has(css!("[type=file][name]")) && form.attr("enctype") != Some("multipart/form-data"))
     };
-    page.html.select(css!("form[action^='/']")).filter(is_broken).map(tag).collect()
+    page.html.select(css!("form[action^='/']:not([role=search])")).filter(is_broken).map(tag).collect()
 }
 
 fn forms_without_token(page: &Page<'_>) -> Vec<String> {

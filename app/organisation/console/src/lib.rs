@@ -2,8 +2,7 @@
 //! `postern-management` check the permissions again.
 //!
 //! A file with one page has `load_page`, which reads what the page needs, and `view`, which renders it. A file with
-//! several pages names these functions `load_*` and `*_view`. The nearest `samples.rs` renders each view with fixture
-//! data.
+//! several pages names these functions `load_*` and `*_view`.
 //!
 //! This crate may use `postern-management` and the crates below it.
 //!
@@ -38,10 +37,6 @@ mod people;
 mod person;
 mod prelude;
 mod refusal;
-#[cfg(debug_assertions)]
-mod sample_data;
-#[cfg(debug_assertions)]
-mod samples;
 mod settings;
 mod trial;
 
@@ -63,9 +58,6 @@ use postern_web::ui::{Confirmation, FormBody};
 use strum::VariantArray as _;
 
 use crate::no_access::explain_refusal;
-
-#[cfg(debug_assertions)]
-pub use samples::samples;
 
 translations!();
 

@@ -48,8 +48,6 @@ mod tables;
 
 pub use employee::Employee;
 pub use error::{CompanyRefusal, Result, UseCaseError};
-#[cfg(debug_assertions)]
-pub use pages::samples::samples;
 pub use pages::{COMPANY_VIEWS, CompanyPages, attach};
 pub use service::SampleCompany;
 pub use simulation::UseCases;

@@ -28,8 +28,6 @@ mod service;
 
 pub use link::IssuedSetupLink;
 pub use pages::pages;
-#[cfg(debug_assertions)]
-pub use pages::samples::samples;
 pub use service::{AdministratorDetails, NewAdministrator, Setup};
 
 translations!();

@@ -54,8 +54,6 @@ pub use error::{MfaApiRefusal, Result, UseCaseError};
 pub use issuing::ShownSecret;
 pub use login::{Login, LoginKind, LoginParams};
 pub use ownership::Ownership;
-#[cfg(debug_assertions)]
-pub use pages::samples::samples;
 pub use passkeys::{CeremonyParams, CredentialId, Passkeys, RegisteredPasskey};
 pub use portable::{
     Export, ImportSummary, PortableApiKey, PortableKeys, PortableTotp, PortableUser, SkippedItem, merge_users,

@@ -53,8 +53,6 @@ pub use deal::{Deal, ShareSet, share_file_name};
 pub use drill::DrillKey;
 pub use error::{QuorumRefusal, UseCaseError};
 pub use pages::events::Streams;
-#[cfg(debug_assertions)]
-pub use pages::samples::samples;
 pub use participant::{Participant, Respondent};
 pub use pasted::is_armored;
 pub use postern_core::model::{DrillId, QuorumId as SessionId};

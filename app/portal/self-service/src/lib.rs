@@ -34,8 +34,6 @@ pub use export::Export;
 pub use from_session::ClaimableFactor;
 pub use pages::flash::flash_note;
 pub use pages::home::HomeGuide;
-#[cfg(debug_assertions)]
-pub use pages::samples::samples;
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 pub use suggestion::Suggestion;

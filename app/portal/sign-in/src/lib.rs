@@ -42,8 +42,6 @@ mod page;
 mod paths;
 mod problems;
 mod recovery_link;
-#[cfg(debug_assertions)]
-mod samples;
 mod service;
 mod session;
 mod step_up;
@@ -58,8 +56,6 @@ use crate::factors::passkey::PasskeyService;
 pub use api::IDENTIFICATION_OPTIONS;
 pub use challenge::{ChallengeTarget, read_challenge_response};
 pub use page::answer_sign_in;
-#[cfg(debug_assertions)]
-pub use samples::samples;
 pub use service::{InvitationOffer, SignIn, SignInOutcome};
 pub use step_up::{STEP_UP_OPTIONS, answer_step_up};
 

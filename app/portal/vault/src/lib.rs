@@ -44,8 +44,6 @@ use tower_http::compression::CompressionLayer;
 pub use entry::{Changes, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, Replacement, UserHash};
 pub use error::{Result, UseCaseError, VaultRefusal};
 pub use offline::routes as offline_routes;
-#[cfg(debug_assertions)]
-pub use page::samples::samples;
 pub use repository::VaultRepository;
 pub use service::{AddOutcome, Listing, Vaults, sweep_vaults};
 

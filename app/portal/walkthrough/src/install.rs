@@ -77,8 +77,3 @@ fn command_line(command: &'static str) -> AnyView {
 fn with_code(sentence: &str, code: &'static str) -> AnyView {
     embed(sentence, view! { <code>{code}</code> })
 }
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    samples.add("install", Page::INSTALL, || view! { <InstallPage /> });
-}

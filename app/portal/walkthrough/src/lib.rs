@@ -3,7 +3,7 @@
 //!
 //! | Module | Contents |
 //! |---|---|
-//! | `steps` | one folder for each method, with its `page`, `explanation` and `samples` |
+//! | `steps` | one folder for each method, with its `page` and `explanation` |
 //! | `overview`, `results` | the first and the last page of the walkthrough |
 //! | `comparison`, `session_card` | parts of the results page |
 //! | `progress` | the order of the steps, which steps a visitor has completed, and the sidebar that shows them |
@@ -68,14 +68,4 @@ pub fn pages(identity: &IdentityServices, is_home: bool, store: StoreKind) -> Ro
         router = router.merge(install::routes());
     }
     router.with_state(identity.clone())
-}
-
-/// Adds each state of the walkthrough's pages to `samples`, with fixture data for snapshot tests.
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: CompanyViews) {
-    overview::samples(samples, company);
-    steps::samples(samples);
-    results::samples(samples, company);
-    install::samples(samples);
-    devices::samples(samples);
 }

@@ -193,31 +193,3 @@ fn save_offer() -> AnyView {
     }
     .into_any()
 }
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: CompanyViews) {
-    use StepState::{Closed, Next, Passed};
-
-    use crate::progress::samples::{account_session, session, steps_with};
-
-    let features = Features::default();
-    for (name, passed) in [("new", 0), ("one", 1), ("both", 2), ("three", 3), ("all", 4)] {
-        let mut steps = steps_with(Closed, Closed, Closed);
-        for (index, step) in steps.iter_mut().enumerate().take(passed + 1) {
-            step.state = if index < passed { Passed } else { Next };
-        }
-        steps[0].just_passed = passed == 1;
-        let can_save = passed > 0;
-        let session = session(passed > 0);
-        let page = || view! { <WalkthroughPage steps session can_save is_demo=true features company=Some(company) /> };
-        samples.add(format!("overview-{name}"), "/", page);
-    }
-
-    for (name, email, app, session) in
-        [("organisation", Next, Closed, session(false)), ("account", Passed, Next, account_session())]
-    {
-        let steps = steps_with(email, app, Closed);
-        let page = || view! { <WalkthroughPage steps session can_save=false is_demo=false features company=None /> };
-        samples.add(format!("overview-{name}"), Page::WALKTHROUGH, page);
-    }
-}

@@ -290,25 +290,3 @@ fn install_link() -> AnyView {
     }
     .into_any()
 }
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples, company: CompanyViews) {
-    use crate::progress::samples::session;
-
-    let outcomes = [AttackOutcome::AlreadyUsed, AttackOutcome::Worked];
-    for (name, ending, outcomes) in [
-        ("results-demo", Ending::SampleCompany(company), &outcomes[..]),
-        ("results-not-run", Ending::SaveToAccount, &[]),
-        ("results-save", Ending::SaveToAccount, &outcomes),
-        ("results-sign-in", Ending::SignIn, &outcomes),
-    ] {
-        let rows = Step::all().into_iter().enumerate().map(|(index, step)| {
-            let target = (index < 2).then(|| Target::sample(step.kind.clone(), outcomes));
-            Row { step, target, was_removed: false }
-        });
-
-        let contents = vec![t!("results-holds", "address")];
-        let session = SessionCard { session: session(true), store: StoreKind::Redis, contents, can_save: true };
-        samples.add(name, RESULTS, || page_view(rows.collect(), None, session, ending));
-    }
-}

@@ -256,3 +256,20 @@ fn token_parses_only_when_well_formed_and_expires_after_ttl() {
     let issued_at = Timestamp::from_secs(1_000_000_000);
     assert!(!token.is_too_old(issued_at + TOKEN_TTL - MILLISECOND) && token.is_too_old(issued_at + TOKEN_TTL));
 }
+
+#[test]
+fn form_path_constants_match_registered_server_functions() {
+    use postern_web::ui::path::*;
+    for path in [
+        BEGIN_SESSION,
+        END_SESSION,
+        SIGN_OUT,
+        SWITCH_ACCOUNT,
+        CHOOSE_LANGUAGE,
+        OPEN_LINK,
+        NEW_RECOVERY_CODES,
+        OPEN_DEMO_CONSOLE,
+    ] {
+        assert!(leptos::server_fn::axum::server_fn_paths().any(|(declared, _)| declared == path), "{path}");
+    }
+}

@@ -8,6 +8,7 @@ mod invitation;
 mod passkeys;
 mod pending;
 mod races;
+mod refused_factors;
 mod return_to_vault;
 pub mod step_up;
 mod steps;

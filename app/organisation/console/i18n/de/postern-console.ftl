@@ -49,7 +49,6 @@ account-user-name = Benutzername
 
 ## Imported files. Names of columns and fields are not translated.
 
-import-skipped-has-account = Übersprungen, weil die Person schon ein Konto hat. Dieses Konto bleibt unverändert.
 import-more-entries = und { $count } weitere
 
 ## Admin console

@@ -50,7 +50,6 @@ account-user-name = User name
 
 ## Imported files. Names of columns and fields are not translated.
 
-import-skipped-has-account = Skipped, because the person already has an account. That account is unchanged.
 import-more-entries = and { $count } more
 
 ## Admin console

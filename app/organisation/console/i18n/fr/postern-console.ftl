@@ -49,7 +49,6 @@ account-user-name = Nom d’utilisateur
 
 ## Imported files. Names of columns and fields are not translated.
 
-import-skipped-has-account = Personne ignorée, car elle a déjà un compte. Ce compte reste inchangé.
 import-more-entries = et { $count } de plus
 
 ## Admin console

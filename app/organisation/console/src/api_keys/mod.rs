@@ -4,8 +4,6 @@ mod description;
 mod email_codes;
 mod hand_over;
 mod list;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod suspension;
 
 use postern_web::ui::prelude::*;

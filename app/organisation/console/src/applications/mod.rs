@@ -33,16 +33,11 @@ mod proxies;
 mod radius;
 mod recipe;
 mod refusals;
-#[cfg(debug_assertions)]
-mod samples;
 mod secrets;
 mod sent_groups;
 mod settings;
 pub mod signing_keys;
 mod tabs;
-
-#[cfg(debug_assertions)]
-pub(super) use samples::samples;
 
 use axum::Router;
 

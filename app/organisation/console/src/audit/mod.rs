@@ -4,8 +4,6 @@ mod category;
 mod filters;
 mod list;
 mod quorum;
-#[cfg(debug_assertions)]
-mod samples;
 mod sentence;
 
 use axum::extract::Query;
@@ -17,8 +15,6 @@ use postern_core::model::Permission;
 
 pub use category::Category;
 pub use list::{event_list, value_text};
-#[cfg(debug_assertions)]
-pub use samples::{sample_entries, samples};
 pub use sentence::plain_sentence;
 
 use self::filters::{AuditFilters, FORM_ID, filter_form};

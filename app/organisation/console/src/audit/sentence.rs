@@ -274,17 +274,46 @@ fn bold(text: Option<String>) -> AnyView {
 mod tests {
     use std::collections::BTreeSet;
 
-    use postern_core::model::Language;
+    use postern_admin::{NamedApplication, NamedPerson};
+    use postern_core::model::{Language, Timestamp};
+    use postern_identity::audit::{Actor, AuditSubject};
+    use postern_identity::i18n::with_language;
 
     use super::*;
-    use crate::audit::samples::entry;
-    use postern_identity::i18n::with_language;
+
+    fn entry(action: Action, detail: &str) -> AuditEntry {
+        let [ada, bruno] = [(1, "ada"), (2, "bruno")].map(|(id, name)| NamedPerson {
+            id: [id; 16].into(),
+            display_name: None,
+            user_name: name.to_owned(),
+            is_invited: false,
+        });
+        let wiki = NamedApplication { id: "3f".repeat(16), name: "Wiki".to_owned() };
+        let event = AuditEvent {
+            id: "0".repeat(32),
+            at: Timestamp::from_secs(0),
+            action,
+            actor: Actor { kind: ActorKind::Session, id: Some(ada.id), name: Some("ada".to_owned()), token: None },
+            subject: Some(AuditSubject { id: bruno.id, user_name: "bruno".to_owned() }),
+            application: Some("wiki".to_owned()),
+            application_id: Some(wiki.id.clone()),
+            factor: Some(postern_core::factor::totp::KIND),
+            level: Some(3),
+            network: None,
+            request_id: None,
+            address: Some("bruno@example.org".parse().expect("an address")),
+            detail: Some(detail.to_owned()),
+            count: 1,
+            values: Vec::new(),
+        };
+        AuditEntry { event, actor: Some(ada), subject: Some(bruno), application: Some(wiki) }
+    }
 
     #[test]
     fn every_action_has_a_sentence_of_its_own_with_every_slot_filled() {
         for language in Language::ALL {
             with_language(language, || {
-                let sentences = Action::ALL.iter().map(|action| sentence(&entry(*action, 0, "auditor")).to_html());
+                let sentences = Action::ALL.iter().map(|action| sentence(&entry(*action, "auditor")).to_html());
                 let sentences: BTreeSet<String> = sentences.collect();
                 assert_eq!(sentences.len(), Action::ALL.len());
                 for html in sentences {
@@ -296,7 +325,7 @@ mod tests {
 
     #[test]
     fn name_that_imitates_a_slot_stays_text() {
-        let html = sentence(&entry(Action::FactorAdded, 0, "\0subject\0")).to_html();
+        let html = sentence(&entry(Action::FactorAdded, "\0subject\0")).to_html();
         assert_eq!(html.matches("<a ").count(), 1, "{html}");
     }
 }

@@ -10,8 +10,6 @@ mod history;
 mod link;
 mod lists;
 mod notices;
-#[cfg(debug_assertions)]
-pub mod samples;
 
 use http::header;
 

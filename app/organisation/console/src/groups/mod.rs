@@ -5,8 +5,6 @@ mod details;
 mod edit;
 mod list;
 mod members;
-#[cfg(debug_assertions)]
-pub mod samples;
 
 use postern_admin::{AccountPage, AccountQuery};
 use postern_core::model::GroupName;

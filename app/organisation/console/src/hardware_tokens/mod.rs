@@ -4,8 +4,6 @@ pub mod add;
 mod assign;
 mod list;
 mod remove;
-#[cfg(debug_assertions)]
-pub mod samples;
 
 use postern_web::ui::prelude::*;
 

@@ -6,8 +6,6 @@ mod chart;
 mod checklist;
 mod figures;
 mod health;
-#[cfg(debug_assertions)]
-pub mod samples;
 
 use postern_admin::status_api::BackupStatus;
 use postern_core::model::Permission;

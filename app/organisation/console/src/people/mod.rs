@@ -9,8 +9,6 @@ mod invite;
 mod list;
 mod list_query;
 mod release;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod selection;
 
 use axum::Router;

@@ -25,12 +25,7 @@ mod methods;
 mod page;
 mod recovery;
 mod role;
-#[cfg(debug_assertions)]
-mod samples;
 mod status;
-
-#[cfg(debug_assertions)]
-pub(super) use samples::samples;
 
 use axum::Router;
 

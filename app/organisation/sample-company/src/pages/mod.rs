@@ -7,8 +7,6 @@ mod entry;
 mod exit;
 mod guide;
 mod reset;
-#[cfg(debug_assertions)]
-pub mod samples;
 
 use std::sync::Arc;
 

@@ -7,8 +7,6 @@ mod draft;
 mod layout;
 mod link;
 mod passkey;
-#[cfg(debug_assertions)]
-pub(super) mod samples;
 
 use std::sync::Arc;
 

@@ -13,8 +13,6 @@ mod missing_cookie;
 mod page;
 mod prefetch;
 mod problems;
-#[cfg(debug_assertions)]
-mod samples;
 mod service;
 mod tables;
 mod token_service;
@@ -24,8 +22,6 @@ pub use app_passwords::{AppPasswordRequest, OfferedHost};
 pub use error::{AppPasswordRefusal, CookieState, ForwardAuthRefusal, Result, UseCaseError};
 pub(crate) use level_prompt::claim_level_prompt;
 pub(crate) use page::{RefusalPage, expired_link};
-#[cfg(debug_assertions)]
-pub use samples::samples;
 pub use service::{ForwardAuth, Identity, ProxiedRequest};
 pub(crate) use service::{RefusedUser, check_session, principal_of};
 pub use tokens::GateCookie;

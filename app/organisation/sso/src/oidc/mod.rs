@@ -24,8 +24,6 @@ mod page;
 mod provider;
 mod repository;
 mod request;
-#[cfg(debug_assertions)]
-mod samples;
 mod tables;
 mod token;
 
@@ -37,8 +35,6 @@ pub use logout::{DeliveryFailure, Logout, LogoutQueue};
 pub use postern_web::protocols::oidc_path as path;
 pub use provider::Provider;
 pub use request::{AuthorizationRequest, Callback, Parameters, with_query};
-#[cfg(debug_assertions)]
-pub use samples::samples;
 
 use axum::Router;
 use postern_web::api::ApiRouter;

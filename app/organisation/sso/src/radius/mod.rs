@@ -20,12 +20,8 @@ mod page;
 mod qualified_name;
 mod recent;
 mod request;
-#[cfg(debug_assertions)]
-mod samples;
 mod service;
 mod tables;
 
 pub use page::pages;
-#[cfg(debug_assertions)]
-pub use samples::samples;
 pub use service::{REQUESTS_METRIC, Radius, Response};

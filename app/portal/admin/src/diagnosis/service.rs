@@ -478,7 +478,7 @@ mod tests {
                 kind,
                 "Old".into(),
                 state,
-                postern_web::ui::samples::at(),
+                postern_core::model::Timestamp::from_secs(1_790_000_000),
             ));
             let mut reasons = Vec::new();
             let working = WorkingFactors::of(&user, &supported, "localhost", &mut reasons);

@@ -334,7 +334,8 @@ mod tests {
     fn corrupt_key_is_listed_without_provider() {
         let id = [1; 16].into();
         let state = FactorState::new(Vec::new());
-        let key = FactorRecord::confirmed(id, passkey::KIND, "Key".to_owned(), state, postern_web::ui::samples::at());
+        let key =
+            FactorRecord::confirmed(id, passkey::KIND, "Key".to_owned(), state, Timestamp::from_secs(1_790_000_000));
         let view = factor(&User::default(), &key, true).expect("a view");
         assert_eq!((view.name.as_str(), view.provider), ("Key", None));
     }

@@ -5,8 +5,6 @@ mod disable;
 mod keys;
 mod rotate;
 mod row;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod secret;
 mod shared;
 

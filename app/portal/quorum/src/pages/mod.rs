@@ -28,8 +28,6 @@ mod link;
 mod own_requests;
 mod people;
 mod request;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod session;
 mod shares;
 mod trial;

@@ -19,7 +19,5 @@ pub(super) mod release_address;
 pub(super) mod remove_factor;
 pub(super) mod rename_factor;
 pub(super) mod report;
-#[cfg(debug_assertions)]
-pub(super) mod samples;
 pub(super) mod save_session;
 pub(super) mod security;

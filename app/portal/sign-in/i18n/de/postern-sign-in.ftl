@@ -319,12 +319,8 @@ step-up-expires = Diese Anfrage läuft in { $time } ab.
     .elapsed = Diese Anfrage ist abgelaufen.
 step-up-back = Abbrechen und nichts ändern
 gate-switch-account = Anderes Konto verwenden
-step-up-action-remove-factor = „{ $name }“ entfernen
 step-up-action-activate-codes = Alte Wiederherstellungscodes ersetzen
 step-up-action-recovery-codes = Neue Wiederherstellungscodes abrufen
-step-up-action-send-code = Code an { $address } senden
-step-up-action-end-other-sessions = Andere Sitzungen beenden
-step-up-action-delete-account = Konto löschen
 step-up-confirmed = Identität bestätigt.
     .text = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
 
@@ -369,7 +365,6 @@ recovery-link-invalid-heading = Dieser Link funktioniert nicht mehr
 
 ## Organisations: what people see
 
-role-help-desk = Helpdesk
 email-code-only-if-invited = Aus Ihrem Netzwerk wurden viele Codes angefordert
     .text = Deshalb senden wir Codes vorerst nur an Adressen, für die es ein Konto oder eine Einladung gibt. Kommt keine E-Mail an, versuchen Sie es in einer Stunde erneut.
 step-up-intro-admin = Sie möchten die Verwaltungskonsole öffnen. Verwenden Sie Ihren Konsolen-Passkey, also den Passkey, der dafür eingerichtet ist.
@@ -388,6 +383,3 @@ step-up-needs-newer = Ihre letzte Bestätigung liegt für diesen Schritt zu lang
 
 ## Admin console
 
-admin-role = Rolle
-admin-account = Konto
-admin-grant-role = Rolle vergeben

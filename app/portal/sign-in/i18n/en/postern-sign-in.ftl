@@ -319,12 +319,8 @@ step-up-expires = This request expires in { $time }.
     .elapsed = This request has expired.
 step-up-back = Cancel and change nothing
 gate-switch-account = Use a different account
-step-up-action-remove-factor = Remove “{ $name }”
 step-up-action-activate-codes = Replace your old recovery codes
 step-up-action-recovery-codes = Get new recovery codes
-step-up-action-send-code = Send a code to { $address }
-step-up-action-end-other-sessions = End other sessions
-step-up-action-delete-account = Delete account
 step-up-confirmed = Identity confirmed.
     .text = You will not be asked again for 10 minutes. You can now finish what you started.
 
@@ -369,7 +365,6 @@ recovery-link-invalid-heading = This link no longer works
 
 ## Organisations: what people see
 
-role-help-desk = Help desk
 email-code-only-if-invited = Your network has requested many codes
     .text = For that reason, we are sending codes only to addresses that have an account or an invitation. If no email arrives, try again in an hour.
 step-up-intro-admin = You are about to use the admin console. Confirm with your console passkey, the passkey that is set up to open it.
@@ -388,6 +383,3 @@ step-up-needs-newer = Your last confirmation was too long ago for this step. Con
 
 ## Admin console
 
-admin-role = Role
-admin-account = Account
-admin-grant-role = Grant a role

@@ -319,12 +319,8 @@ step-up-expires = Cette demande expire dans { $time }.
     .elapsed = Cette demande a expiré.
 step-up-back = Annuler sans rien modifier
 gate-switch-account = Utiliser un autre compte
-step-up-action-remove-factor = Supprimer « { $name } »
 step-up-action-activate-codes = Remplacer vos anciens codes de récupération
 step-up-action-recovery-codes = Générer de nouveaux codes de récupération
-step-up-action-send-code = Envoyer un code à { $address }
-step-up-action-end-other-sessions = Fermer les autres sessions
-step-up-action-delete-account = Supprimer le compte
 step-up-confirmed = Identité confirmée.
     .text = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
 
@@ -369,7 +365,6 @@ recovery-link-invalid-heading = Ce lien ne fonctionne plus
 
 ## Organisations: what people see
 
-role-help-desk = Assistance
 email-code-only-if-invited = Votre réseau a demandé de nombreux codes
     .text = Pour cette raison, nous n’envoyons pour le moment de codes qu’aux adresses qui ont un compte ou une invitation. Si aucun e-mail n’arrive, réessayez dans une heure.
 step-up-intro-admin = Vous allez ouvrir la console d’administration. Utilisez votre clé d’accès à la console.
@@ -388,6 +383,3 @@ step-up-needs-newer = Votre dernière confirmation est trop ancienne pour cette 
 
 ## Admin console
 
-admin-role = Rôle
-admin-account = Compte
-admin-grant-role = Attribuer un rôle

@@ -29,11 +29,3 @@ pub fn built_in(totp_skew: u64) -> FactorCatalog {
         Arc::new(recovery::RecoveryModule),
     ])
 }
-
-#[cfg(debug_assertions)]
-pub(crate) fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    oath::add::samples::<postern_core::factor::totp::Setting>(samples);
-    oath::add::samples::<postern_core::factor::hotp::Setting>(samples);
-    hotp::resync::samples(samples);
-    recovery::samples(samples);
-}

@@ -18,8 +18,6 @@ mod entry_dialogs;
 mod key_dialogs;
 mod messages;
 mod open;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod settings;
 mod transfer_dialogs;
 

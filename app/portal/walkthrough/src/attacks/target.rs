@@ -142,17 +142,4 @@ impl Target {
         };
         Ok(log::update(visitor, factor, record).await?)
     }
-
-    /// Returns a target for snapshot tests. `outcomes` has the result of each attack, in the order of [`Attack::ALL`].
-    #[cfg(debug_assertions)]
-    pub fn sample(kind: FactorKind, outcomes: &[AttackOutcome]) -> Self {
-        let at = postern_web::ui::samples::at();
-        let mut log = FactorLog::default();
-        log.latest = Some(Answer { text: "287082".to_owned().into(), accepted_at: at });
-        log.replayed = log.latest.clone();
-        log.outcomes = Attack::ALL.into_iter().zip(outcomes.iter().copied()).collect();
-
-        let origin = "http://localhost:3000".to_owned();
-        Self { kind, origin, is_demo_key: false, stand_in: StandIn { secret: [1; 32], at }, log }
-    }
 }

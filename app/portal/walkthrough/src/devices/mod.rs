@@ -87,9 +87,3 @@ async fn provide_panels(DemoDevices { outbox, authenticator }: &DemoDevices, con
     demo_key::provide_panel(&user);
     Ok(())
 }
-
-#[cfg(debug_assertions)]
-pub(crate) fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    mailbox::samples(samples);
-    authenticator::samples(samples);
-}

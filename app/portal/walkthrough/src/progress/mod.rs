@@ -3,8 +3,6 @@
 
 mod door;
 mod rail;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod session;
 mod steps;
 

@@ -5,7 +5,6 @@
 //! | `page` | the step's routes, and the code that loads and renders its page |
 //! | `forms` | the form handlers that only the walkthrough uses |
 //! | `explanation` | the diagram and technical details that explain the visitor's last verification |
-//! | `samples` | the page with fixture data |
 //!
 //! All steps share the components in `layout` and `findings`. The email and passkey steps show a `diagram`, and the
 //! other two show `oath::drawing`.
@@ -31,11 +30,4 @@ pub fn pages(identity: &IdentityServices, totp_skew: u8) -> Router {
         .merge(oath::totp::routes(identity, skew))
         .merge(oath::hotp::routes(identity, skew))
         .merge(passkey::page::routes(identity))
-}
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    email::samples::samples(samples);
-    oath::samples::samples(samples);
-    passkey::samples::samples(samples);
 }

@@ -46,8 +46,6 @@ mod reply;
 mod request;
 mod result;
 mod return_address;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod sign_out;
 mod site;
 mod step_up;

@@ -47,3 +47,17 @@ async fn refused_hand_over_returns_to_the_form_of_its_key() {
     browser.post_form(HAND_OVER, &[("id", &key), ("account", ADA)]).await;
     assert_eq!(app.services().admin.api_keys().get(&key).await.expect("a key").owner, ADA);
 }
+
+#[tokio::test]
+async fn owner_is_told_that_a_key_was_suspended_or_handed_over() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut grace = signed_in(&app, GRACE).await;
+    let mut heir = signed_in(&app, "heir@example.org").await;
+    let keys = app.services().admin.api_keys();
+
+    keys.suspend(&create_key(&app).await).await.expect("a key");
+    keys.hand_over(&create_key(&app).await, &"heir@example.org").await.expect("a key");
+
+    assert!(grace.open("/api-keys").await.text().contains("An administrator has suspended this key."));
+    assert!(heir.open("/api-keys").await.text().contains("its former owner still knows the secret"));
+}

@@ -28,7 +28,7 @@ use crate::organisation::sso::forward_auth::flow;
 const COLLEAGUE: &str = "colleague@example.org";
 
 /// The pages under `/admin`, and the roles that may open them. [`PopulatedConsole::fill_in`] replaces what is in braces.
-const PAGES: &[(&str, &[Role])] = &[
+pub const PAGES: &[(&str, &[Role])] = &[
     ("", ALL),
     ("/people", ALL),
     ("/people/export", ALL),

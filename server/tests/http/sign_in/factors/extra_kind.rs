@@ -133,7 +133,7 @@ impl FactorModule for Sms {
         let note_view = request.state(&DefaultWording).note.map(|note| view! { <Note note /> });
         let send = view! { <ButtonForm action=request.send_action() label="Send a code" /> };
         let verify = matches!(request.choice.delivery, Some(Delivery::Sent(_)))
-            .then(|| view! { <PostForm action=request.action><input name="code" aria-label="Code" /><Submit label="Verify" /></PostForm> });
+            .then(|| view! { <PostForm action=request.action><input name="code" aria-label="Code" /><Submit label="Verify" kind=Kind::Outlined /></PostForm> });
         ChallengeForm { note: note_view.into_any(), form: (verify, send).into_any() }
     }
 

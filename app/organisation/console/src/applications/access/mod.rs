@@ -18,14 +18,10 @@ mod editor;
 mod effects;
 mod fields;
 mod review;
-#[cfg(debug_assertions)]
-mod samples;
 mod words;
 
 pub(super) use column::access_column;
 pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fields};
-#[cfg(debug_assertions)]
-pub(super) use samples::samples;
 pub(super) use words::who_tags;
 
 use postern_management::ApplicationView;

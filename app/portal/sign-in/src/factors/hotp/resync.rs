@@ -76,11 +76,3 @@ pub fn ResyncFields(action: &'static str, answer: AnswerState, autofocus: bool, 
         </PostForm>
     }
 }
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    for (name, flash) in [("ask", FlashMessage::default()), ("wrong", crate::factors::oath::samples::wrong(2, None))] {
-        let answer = answer_state(Setting::default(), &flash, NextAttempt::Left(2), postern_web::ui::samples::at());
-        samples.add(format!("resync-{name}"), PAGE, || view! { <ResyncPage answer back=Page::SECURITY /> });
-    }
-}

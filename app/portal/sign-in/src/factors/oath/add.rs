@@ -146,19 +146,3 @@ fn start_card<S: OathSetting>(note: Option<NoteView>, label: String) -> AnyView 
 fn other_methods() -> AnyView {
     view! { <ButtonLink label=t!("add-factor-other") href=Page::ADD_FACTOR.path() kind=Kind::Quiet /> }.into_any()
 }
-
-#[cfg(debug_assertions)]
-pub fn samples<S: OathSetting>(samples: &mut postern_web::ui::samples::Samples) {
-    use postern_core::model::NextAttempt;
-    use postern_web::ui::samples::at;
-
-    let enrolment = super::samples::enrolment(S::default());
-    let wording = CodeWording::for_enrolment(S::default());
-    for (name, flash) in [("scan", FlashMessage::default()), ("scan-wrong", super::samples::wrong(4, None))] {
-        let answer = AnswerState::new(flash.refusal(), NextAttempt::Left(4), at(), &wording);
-        samples.add(format!("add-{}-{name}", S::KIND), add_page::<S>(), || scan_card(&enrolment, answer));
-    }
-    let expired = describe(&Refusal::NotEnrolled, at(), &wording);
-    samples
-        .add(format!("add-{}-expired", S::KIND), add_page::<S>(), || start_card::<S>(Some(expired), t!("oath-show")));
-}

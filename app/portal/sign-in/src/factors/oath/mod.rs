@@ -8,8 +8,6 @@ mod code_form;
 mod enrolment_cookie;
 mod messages;
 mod qr_code;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod service;
 
 pub use add::{SCRIPTS, add_page};

@@ -17,8 +17,6 @@ use postern_web::ui::prelude::*;
 
 use super::code_hint::code_hint;
 
-#[cfg(debug_assertions)]
-pub(crate) use page::samples;
 pub use page::{RecoverySheet, SHEET_SCRIPTS, activation_form, after_setup, saved_form};
 pub use service::{NewRecoveryCodes, RecoveryCodeService};
 

@@ -169,17 +169,3 @@ pub fn RecoverySheet(set: NewRecoveryCodes, portal: String, origin: String, addr
         </Card>
     }
 }
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    for (name, added) in [("recovery-codes", None), ("recovery-codes-first", Some("Authenticator app".to_owned()))] {
-        let codes = (0..10).map(|n| format!("k{n}qm-x3fp-9t2w-hc4v-b8n{n}").into()).collect();
-        let pending_set = added.is_none().then(|| [0; 16].into());
-        let set = NewRecoveryCodes { codes, created_at: postern_web::ui::samples::at(), pending_set };
-        let origin = "http://localhost:3000";
-        let address = "ada@example.org".to_owned();
-        let href = if added.is_some() { Page::ACCOUNT } else { Page::SECURITY }.to_string();
-        let page = || view! { <RecoveryCodesPage set portal="Postern" origin address added href /> };
-        samples.add(name, "/account/recovery-codes", page);
-    }
-}

@@ -10,7 +10,5 @@ mod tables;
 pub(crate) use cookie::with_entry;
 pub use cookie::{browser_id, with_browser_id};
 pub(super) use page::routes;
-#[cfg(debug_assertions)]
-pub(super) use page::samples;
 pub(crate) use panel::{DemoCodes, panel};
 pub use service::{DemoAuthenticator, DemoCode};

@@ -112,21 +112,3 @@ fn entry(code: &DemoCode, issuer: &str, reload_in: Option<u64>) -> AnyView {
     }
     .into_any()
 }
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    use postern_core::factor::oath::{Algorithm, OathKey};
-
-    let timed = |secs_left| MovingFactor::Time { step: 1, period: 30, secs_left };
-    let all = [(6, timed(17)), (8, timed(9)), (6, MovingFactor::Counter(36))];
-    let code = |id: u8| {
-        let (digits, moving_factor) = all[usize::from(id)];
-        let key = OathKey { secret: b"12345678901234567890".to_vec().into(), algorithm: Algorithm::SHA1, digits };
-        let account = "ada@example.org".to_owned().into();
-        DemoCode { factor: [id; 16].into(), account, is_pending: id == 1, is_used: id == 0, moving_factor, key }
-    };
-    for (name, ids) in [("phone-empty", 0..0), ("phone", 0..2), ("phone-token", 2..3), ("phone-both", 0..3)] {
-        let codes = ids.map(code).collect();
-        samples.add(name, PAGE, || view! { <AuthenticatorPage issuer="Postern" codes /> });
-    }
-}

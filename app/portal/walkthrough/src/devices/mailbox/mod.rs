@@ -4,7 +4,5 @@ mod page;
 mod panel;
 
 pub(super) use page::routes;
-#[cfg(debug_assertions)]
-pub(super) use page::samples;
 pub use panel::code_in;
 pub(crate) use panel::{DemoEmails, panel};

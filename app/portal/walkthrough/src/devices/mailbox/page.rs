@@ -84,26 +84,3 @@ fn linkify(text: &str, base_url: &str) -> Vec<AnyView> {
         })
         .collect()
 }
-
-#[cfg(debug_assertions)]
-pub fn samples(samples: &mut postern_web::ui::samples::Samples) {
-    const TEXT: &str = "Your code is\n\n    482 913\n\nIt proves your mail address to Postern and lasts 5 minutes.\n\
-        Type it here: http://localhost:3000/email-code\n\nWas it not you? Then do nothing: \
-        without the code, nobody gets in.\n";
-    let email = |code: &str| Email {
-        kind: postern_core::model::EmailKind::Code,
-        to: "ada@example.org".parse().expect("valid address"),
-        reply_to: None,
-        subject: format!("{code} is your code").into(),
-        text: TEXT.to_owned().into(),
-        html: String::new().into(),
-        created_at: postern_web::ui::samples::at(),
-        expires_at: postern_web::ui::samples::at(),
-        requested_by: None,
-        session_expires_at: None,
-        service_request: None,
-    };
-    for (name, emails) in [("outbox", vec![email("482 913"), email("110 224")]), ("outbox-empty", vec![])] {
-        samples.add(name, Page::OUTBOX, || view! { <OutboxPage emails base_url="http://localhost:3000/".into() /> });
-    }
-}

@@ -2,5 +2,3 @@
 
 mod explanation;
 pub mod page;
-#[cfg(debug_assertions)]
-pub mod samples;

@@ -6,8 +6,6 @@ mod explanation;
 mod forms;
 pub mod hotp;
 mod page;
-#[cfg(debug_assertions)]
-pub mod samples;
 pub mod totp;
 
 pub use page::TotpSkew;

@@ -4,6 +4,4 @@ mod explanation;
 mod forms;
 mod list;
 pub mod page;
-#[cfg(debug_assertions)]
-pub mod samples;
 mod step;
