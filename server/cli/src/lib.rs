@@ -141,7 +141,7 @@ enum Command {
         language: Language,
     },
     /// Invites people, and manages their accounts
-    #[command(alias = "people", after_help = examples(&["accounts why ada@example.org"]))]
+    #[command(after_help = examples(&["accounts why ada@example.org"]))]
     Accounts(CommandArgs<AccountsSubcommand>),
     /// Lists, resends and revokes invitations
     #[command(after_help = examples(&["invitations list"]))]
@@ -523,15 +523,6 @@ mod tests {
     }
 
     #[test]
-    fn people_is_an_alias_of_accounts_which_the_help_omits() {
-        let command = |name| format!("{:?}", parse(["postern", name, "list"]).expect("a command").command);
-        let help = definition().render_help().to_string();
-
-        assert_eq!(command("people"), command("accounts"));
-        assert!(!help.contains("  people "), "{help}");
-    }
-
-    #[test]
     fn flag_is_not_parsed_as_an_account() {
         for (line, expected) in [
             ("accounts delete -y ada", "unexpected argument '-y'"),
@@ -549,7 +540,7 @@ mod tests {
             "serve --port x",
             "accounts why ada --from x",
             "accounts remove-factor ada x",
-            "api-keys disable x",
+            "api-keys suspend x",
             "apps update Wiki --fresh 60",
             "quorum ask --ttl 1h",
             "send-test-email ada@example.org --language x",

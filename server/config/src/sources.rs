@@ -5,7 +5,6 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use postern_core::model::Secret;
-use postern_core::rules::AllowListEntry;
 use postern_identity::settings::{ParseResult, Reader, Secrecy, Setting, Source, VARIABLE_PREFIX};
 use toml::de::{DeTable, DeValue};
 
@@ -134,19 +133,7 @@ pub(super) fn merge(sources: &ConfigSources) -> (Reader, Option<TomlFile>) {
     if reader.is_demo_command && !is_local {
         demo::quieten_log(&mut reader);
     }
-    warn_of_mail_providers(&mut reader);
     (reader, config_file)
-}
-
-/// Warns if `accounts.domains` lists a public mail provider. This is only a warning, because `postern init` itself
-/// wrote such entries up to version 0.4.0.
-fn warn_of_mail_providers(reader: &mut Reader) {
-    let domains = reader.text("accounts.domains").unwrap_or_default().to_owned();
-    for domain in domains.split(',').map(str::trim) {
-        if AllowListEntry::parse(domain).is_ok_and(|entry| entry.is_public_provider()) {
-            reader.warnings.push(format!("{domain} is a public mail provider, and is ignored in accounts.domains"));
-        }
-    }
 }
 
 struct Merger {

@@ -1,44 +1,16 @@
-//! Redirects paths with a trailing slash to their canonical form, and the former paths of pages to their current ones.
+//! Redirects paths with a trailing slash to their canonical form.
 
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, Uri, header};
-use postern_web::ui::path::Page;
-
-/// The paths that pages had up to 0.6.0, each with its current page. Old emails and bookmarks still link to them. Paths
-/// below these are redirected too.
-const MOVED: [(&str, Page); 4] = [
-    ("/security-keys", Page::PASSKEYS),
-    ("/clients", Page::API_KEYS),
-    ("/admin/api-tokens", Page::ADMIN_TOKENS),
-    ("/account/role-key", Page::CONSOLE_PASSKEY),
-];
 
 /// Fallback handler: redirects to the canonical path, or returns 404.
 #[allow(clippy::unused_async, reason = "an axum handler")]
 pub async fn redirect(uri: Uri) -> Response {
-    match strip_trailing_slashes(&uri).or_else(|| follow_move(&uri)) {
+    match strip_trailing_slashes(&uri) {
         // 308 keeps method and body (RFC 9110 §15.4.9), so it suits every method.
         Some(location) => (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
-}
-
-/// Returns the current path of a page that has moved, with the query of the request.
-fn follow_move(uri: &Uri) -> Option<HeaderValue> {
-    let moved =
-        |(former, current): &(&str, Page)| Page::find(&format!("{current}{}", uri.path().strip_prefix(former)?));
-    let page = MOVED.iter().find_map(moved)?;
-
-    // The pages of an API key used to name the key in the parameter `client`.
-    match uri.query().and_then(|query| query.strip_prefix("client=")) {
-        Some(id) => HeaderValue::from_str(&format!("{page}?id={id}")).ok(),
-        None => location(page.path(), uri),
-    }
-}
-
-fn location(path: &str, uri: &Uri) -> Option<HeaderValue> {
-    let location = uri.query().map_or_else(|| path.to_owned(), |query| format!("{path}?{query}"));
-    HeaderValue::from_str(&location).ok()
 }
 
 /// Strips trailing slashes. Returns `None` if there are none, or if the path could cause an open redirect (`//host`,
@@ -54,7 +26,8 @@ fn strip_trailing_slashes(uri: &Uri) -> Option<HeaderValue> {
     if trimmed.len() == path.len() || !is_local {
         return None;
     }
-    location(trimmed, uri)
+    let location = uri.query().map_or_else(|| trimmed.to_owned(), |query| format!("{trimmed}?{query}"));
+    HeaderValue::from_str(&location).ok()
 }
 
 #[cfg(test)]

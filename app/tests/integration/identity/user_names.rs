@@ -41,7 +41,7 @@ async fn help_desk(app: &TestApp) -> Management {
 
 #[tokio::test]
 async fn only_addresses_at_the_organisations_domains_give_short_names() {
-    let app = portal_with_domains(&["example.org", "gmail.com"]).await;
+    let app = portal_with_domains(&["example.org"]).await;
     for address in [GRACE, "grace@gmail.com", "grace+x@example.org", "grace@sub.example.org"] {
         assert!(is_random(&sign_up(&app, address).await), "{address}");
     }

@@ -27,7 +27,7 @@ pub struct ActionCommand {
     pub is_confirmed: bool,
 }
 
-/// Returns the name of an action's command. The admin API still calls unlocking `unblock`, which remains an alias.
+/// Returns the name of an action's command. The admin API calls unlocking `unblock`.
 pub fn command_name(action: AccountAction) -> &'static str {
     if action == AccountAction::Unlock { "unlock" } else { action.name() }
 }
@@ -44,8 +44,7 @@ fn define(action: AccountAction) -> Option<Command> {
         AccountAction::Unlock => command(
             "Clears an account's failed attempts, and unlocks its sign-in methods and applications",
             &["accounts unlock ada@example.org"],
-        )
-        .alias(action.name()),
+        ),
         AccountAction::EndSessions => command(
             "Signs an account out everywhere, and revokes its admin tokens",
             &["accounts end-sessions ada@example.org"],

@@ -269,13 +269,11 @@ mod tests {
     }
 
     #[test]
-    fn unlock_keeps_the_name_of_its_action_as_an_alias() {
-        for name in ["unlock", "unblock"] {
-            let (request, _) = parse(&format!("accounts {name} {ADA}")).expect(name);
+    fn unlock_runs_the_action_that_the_admin_api_calls_unblock() {
+        let (request, _) = parse(&format!("accounts unlock {ADA}")).expect("a command");
 
-            assert_eq!(json!(request)["args"]["args"]["operation"]["action"], "unblock");
-            assert_eq!(request.name(), "accounts unlock");
-        }
+        assert_eq!(json!(request)["args"]["args"]["operation"]["action"], "unblock");
+        assert_eq!(request.name(), "accounts unlock");
     }
 
     #[test]

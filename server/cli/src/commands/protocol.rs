@@ -271,7 +271,7 @@ pub enum ApiKeysCommand {
         no_return_codes: bool,
     },
     /// Blocks an API key until you resume or rotate it. Its users are kept
-    #[command(alias = "disable", after_help = examples(&["api-keys suspend $KEY"]))]
+    #[command(after_help = examples(&["api-keys suspend $KEY"]))]
     Suspend(ApiKeyArg),
     /// Resumes a suspended API key
     #[command(after_help = examples(&["api-keys resume $KEY"]))]

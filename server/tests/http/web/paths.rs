@@ -36,27 +36,6 @@ on_each_store! {
         }
     }
 
-    async fn page_that_has_moved_redirects_with_its_query(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = app.browser();
-
-        for (former, current) in [
-            ("/security-keys", Some("/passkeys")),
-            ("/clients", Some("/api-keys")),
-            ("/clients/disable-by-secret", Some("/api-keys/disable-by-secret")),
-            ("/admin/api-tokens/new", Some("/admin/tokens/new")),
-            ("/account/role-key?id=a", Some("/account/console-passkey?id=a")),
-            ("/clients/rotate?client=a", Some("/api-keys/rotate?id=a")),
-            ("/clients/nowhere", None),
-            ("/clients//example.org", None),
-        ] {
-            let response = browser.get(former).await;
-
-            let status = if current.is_some() { 308 } else { 404 };
-            assert_eq!((response.status, response.location().as_deref()), (status, current), "{former}");
-        }
-    }
-
     async fn trailing_slash_is_removed_by_308_redirect(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;

@@ -101,7 +101,7 @@ fn exercise_commands(postern: &Postern) {
     let output = postern.accounts(&["why", ADA]).expect("a response");
     assert!(output.contains("totp: too many failed attempts"), "{output}");
 
-    assert_eq!(postern.accounts(&["unblock", ADA]).expect("the command succeeds"), "Done.\n");
+    assert_eq!(postern.accounts(&["unlock", ADA]).expect("the command succeeds"), "Done.\n");
     assert_eq!(postern.json(&["why", ADA])["reasons"], json!([]));
     let activity = &postern.json(&["show", ADA])["activity"];
     assert_eq!(

@@ -23,7 +23,7 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
     postern.api_keys(&["allow-email", key, "--per-day", "0"]).expect("turning off needs no name");
 
     assert_eq!(postern.api_keys_json(&["resume", key]), json!({ "done": true }), "resuming is idempotent");
-    assert_eq!(postern.api_keys(&["disable", &key.to_uppercase()]).expect("the command succeeds"), "Done.\n");
+    assert_eq!(postern.api_keys(&["suspend", &key.to_uppercase()]).expect("the command succeeds"), "Done.\n");
     assert_eq!(postern.api_keys_json(&["list"])[0]["state"], "suspended");
     assert_eq!(postern.api_keys_json(&["suspend", key]), json!({ "done": true }), "suspending is idempotent");
     postern.api_keys(&["resume", key]).expect("the command succeeds");

@@ -103,7 +103,7 @@ async fn restore_preserves_later_revocations_unless_discard_newer_is_set() {
             assert!(status == 0 && output.contains("No revocation in that store was undone"), "{output}");
         };
         postern.accounts(&["reset-factors", ADA, "--yes"]).expect("the command succeeds");
-        postern.api_keys(&["disable", &key]).expect("the command succeeds");
+        postern.api_keys(&["suspend", &key]).expect("the command succeeds");
         replace();
         assert_eq!(postern.json(&["list"])[0]["factors"], json!([]));
         assert!(!postern.accepts_credentials(&key, &secret).await);

@@ -101,9 +101,9 @@ crate::settings! {
 }
 
 impl Settings {
-    /// Returns the organisation's email domains. A public mail provider is never one of them.
+    /// Returns the organisation's email domains.
     pub fn own_domains(&self) -> impl Iterator<Item = &AllowListEntry> {
-        self.sign_up.domains().chain(&self.domains).filter(|domain| !domain.is_public_provider())
+        self.sign_up.domains().chain(&self.domains)
     }
 }
 

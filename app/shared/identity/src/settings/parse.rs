@@ -159,5 +159,8 @@ pub(super) fn sign_up(text: &str) -> ParseResult<SignUp> {
 
 pub(super) fn email_domain(text: &str) -> ParseResult<AllowListEntry> {
     let domain = AllowListEntry::parse(text).ok().filter(|entry| matches!(entry, AllowListEntry::Domain(_)));
+    if domain.as_ref().is_some_and(AllowListEntry::is_public_provider) {
+        return Err(format!("anybody can get an address at {text}; list only your organisation's own domains"));
+    }
     domain.ok_or_else(|| expected("a domain such as example.org", text))
 }
