@@ -113,13 +113,14 @@ test-extended: setup-test-slow build ## Repeats tests on Redis and with a random
 setup-%:
 	$(call step,set-up for $*,.ci/setup $*)
 
-lint: setup-lint ## Checks formatting, the lints of clippy and ShellCheck, and the types and browser support of scripts
+lint: setup-lint ## Checks formatting, the lints of clippy, ShellCheck, ESLint and Ruff, and the types and browser support of scripts
 	$(call step,format,cargo fmt --all --check; $(PRETTIER) --check)
 	$(call step,clippy,cargo clippy --locked --workspace --lib --bins --tests --bench '*' --examples -- -Dwarnings)
 	$(call step,clippy of the system tests,cargo clippy --locked --workspace --test system -- -Dwarnings)
 	$(call step,clippy of the small build,cargo clippy --locked $(SMALL) -- -Dwarnings)
 	$(call step,features of the libraries,.ci/features)
 	$(call step,shell scripts,.ci/shellcheck)
+	$(call step,ESLint and Ruff,.ci/lint-scripts)
 	$(call step,types,cd end2end; npm run --silent lint)
 	$(call step,browser support,cd end2end/compat; npm run --silent lint)
 
