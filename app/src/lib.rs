@@ -13,7 +13,7 @@ mod organisation;
 
 use std::sync::Arc;
 
-use postern_admin::Administration;
+use postern_admin::Admin;
 use postern_admin::upkeep::Upkeep;
 use postern_applications::{Monitor, Registry};
 use postern_backup::{Maintenance, OpenError, StoreIdentity, open_store};
@@ -58,7 +58,7 @@ pub struct Services {
     pub accounts: Accounts,
     pub reports: Reports,
     pub demo: DemoDevices,
-    pub admin: Administration,
+    pub admin: Admin,
     pub upkeep: Upkeep,
     pub maintenance: Maintenance,
     pub mfa_api: MfaApi,
@@ -121,22 +121,7 @@ impl Services {
             sessions: identity.sessions.clone(),
             api_keys: api_keys.clone(),
         };
-        let upkeep = Upkeep {
-            backend: backend.clone(),
-            editor: identity.editor.clone(),
-            policy: identity.policy.clone(),
-            emails: emails.clone(),
-            repository: identity.repository.clone(),
-            people: identity.people.clone(),
-            audit: audit.clone(),
-            api_keys: api_keys.clone(),
-            grants: grants.clone(),
-            monitor: monitor.clone(),
-            registry: registry.clone(),
-            deletion: deletion.clone(),
-        };
-
-        let admin = Administration::new(&identity, upkeep.clone());
+        let admin = Admin::new(&identity, registry.clone(), monitor.clone(), grants.clone(), deletion.clone());
 
         Self {
             organisation: Organisation::new(&identity, &admin, &grants, &store_identity, &methods),
@@ -157,8 +142,8 @@ impl Services {
             reports: Reports::new(&identity, api_keys),
             demo: DemoDevices::new(backend.clone(), identity.repository.clone()),
             repository: identity.repository.clone(),
+            upkeep: admin.upkeep(),
             admin,
-            upkeep,
             hardware_tokens,
             mfa_api,
             applications: registry,

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use postern_admin::Administration;
+use postern_admin::Admin;
 use postern_applications::{Monitor, Registry};
 use postern_backup::StoreIdentity;
 use postern_identity::factor_method::FactorMethod;
@@ -19,7 +19,7 @@ pub(crate) fn grants(identity: &IdentityServices, _: &Registry, _: &Monitor) -> 
 impl Organisation {
     pub(crate) fn new(
         _: &IdentityServices,
-        _: &Administration,
+        _: &Admin,
         _: &SessionsOnly,
         _: &Arc<StoreIdentity>,
         _: &[Arc<dyn FactorMethod>],

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use postern_admin::Administration;
+use postern_admin::Admin;
+use postern_admin::admin::Identity;
 use postern_applications::{Monitor, Registry};
 use postern_backup::StoreIdentity;
 use postern_directory::DirectorySync;
 use postern_identity::IdentityServices;
-use postern_identity::audit::AuditLog;
+use postern_identity::audit::{ActorKind, AuditLog};
 use postern_identity::email::EmailQueue;
 use postern_identity::factor_method::FactorMethod;
 use postern_identity::hardware_tokens::HardwareTokens;
@@ -41,13 +42,13 @@ pub(crate) fn grants(identity: &IdentityServices, registry: &Registry, monitor: 
 impl Organisation {
     pub(crate) fn new(
         identity: &IdentityServices,
-        admin: &Administration,
+        admin: &Admin,
         oidc: &Provider,
         store_identity: &Arc<StoreIdentity>,
         methods: &[Arc<dyn FactorMethod>],
     ) -> Self {
-        let registry = &admin.shared.registry;
-        let monitor = &admin.shared.monitor;
+        let registry = &admin.registry;
+        let monitor = &admin.monitor;
         let directory = DirectorySync::new(identity.backend.clone());
 
         Self {
@@ -75,9 +76,10 @@ fn sample_company(
         let emails = EmailQueue::new(backend.clone(), Arc::new(|_| ()));
         let services = Services::new(backend, store_identity.clone(), audit, registry.clone(), emails, methods.clone());
 
+        let admin = services.admin.acting_as(Identity::unrestricted(ActorKind::Demo, None));
+
         UseCases {
-            deletion: services.upkeep.deletion.clone(),
-            admin: services.organisation.management.map(|admin| admin.for_sample_company()),
+            admin: services.organisation.management.for_admin(admin.clone()),
             identity: services.identity,
             accounts: services.accounts,
             mfa_api: services.mfa_api,
@@ -88,7 +90,7 @@ fn sample_company(
             passkeys: services.passkeys,
             provider: services.organisation.oidc,
             monitor: services.monitor,
-            upkeep: services.upkeep,
+            upkeep: admin.upkeep(),
         }
     })
 }

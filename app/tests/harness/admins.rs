@@ -7,7 +7,7 @@ use postern_core::factor::passkey;
 use postern_core::model::{FactorId, Refusal, Role};
 use postern_identity::sessions::CompletedSignIn;
 use postern_management::Authorizer;
-use postern_management::Management;
+use postern_management::{Management, ManagementRefusal};
 use postern_sign_in::SignInOutcome;
 use postern_testing::Authenticator;
 
@@ -34,7 +34,7 @@ impl TestApp {
 
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
-    pub async fn as_admin(&self) -> Result<Management, AdminRefusal> {
+    pub async fn as_admin(&self) -> Result<Management, ManagementRefusal> {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await;
         let state = state.map_err(|_| Refusal::NoSession)?;
         Authorizer::new(&self.app.portal.organisation.management).for_session(&self.context, &state)
@@ -45,7 +45,9 @@ impl Visitor {
     pub async fn as_admin_with_assertion(&self) -> Management {
         let state = self.app.portal.identity.sessions.load_state(&self.context).await.done();
         let key = assurance::role_proof(state.user(), state.session.handle).expect("a console passkey").factor;
-        self.as_admin().await.expect("an admin").map(|admin| admin.with_assertion(key, &[]))
+        let mut admin = self.as_admin().await.expect("an admin");
+        admin.note_assertion(key, &[]);
+        admin
     }
 
     /// Redeems a recovery link with the emailed code, and keeps all usable factors.

@@ -3,6 +3,7 @@
 use std::fmt::Debug;
 
 use postern_core::engine::{InternalError, Result, UseCaseError};
+use postern_management::{ManagementError, ManagementRefusal};
 
 pub trait ResultExt<T, R> {
     fn done(self) -> T;
@@ -12,7 +13,24 @@ pub trait ResultExt<T, R> {
     fn internal_error(self) -> InternalError;
 }
 
-impl<T, R: Debug> ResultExt<T, R> for Result<T, UseCaseError<R>> {
+/// An error that is either a refusal of the type `R` or an internal error.
+pub trait Failure<R>: Debug {
+    fn split(self) -> Result<R, InternalError>;
+}
+
+impl<R: Debug> Failure<R> for UseCaseError<R> {
+    fn split(self) -> Result<R, InternalError> {
+        self.into_refusal()
+    }
+}
+
+impl Failure<ManagementRefusal> for ManagementError {
+    fn split(self) -> Result<ManagementRefusal, InternalError> {
+        self.into_refusal()
+    }
+}
+
+impl<T, R: Debug, E: Failure<R>> ResultExt<T, R> for Result<T, E> {
     #[track_caller]
     fn done(self) -> T {
         match self {
@@ -28,18 +46,18 @@ impl<T, R: Debug> ResultExt<T, R> for Result<T, UseCaseError<R>> {
 
     #[track_caller]
     fn or_refusal(self) -> Result<T, R> {
-        match self {
+        match self.map_err(E::split) {
             Ok(done) => Ok(done),
-            Err(UseCaseError::Refused(refusal)) => Err(refusal),
-            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
+            Err(Ok(refusal)) => Err(refusal),
+            Err(Err(error)) => panic!("internal error: {error}"),
         }
     }
 
     #[track_caller]
     fn internal_error(self) -> InternalError {
-        match self {
-            Err(UseCaseError::InternalError(error)) => error,
-            Err(UseCaseError::Refused(refusal)) => panic!("a refusal: {refusal:?}"),
+        match self.map_err(E::split) {
+            Err(Err(error)) => error,
+            Err(Ok(refusal)) => panic!("a refusal: {refusal:?}"),
             Ok(_) => panic!("expected an internal error, got success"),
         }
     }

@@ -36,11 +36,8 @@ pub struct Client {
 }
 
 /// Returns the result of a use case, or `None` if it was rejected.
-pub fn accepted<T, R: Debug>(answer: Result<T, UseCaseError<R>>) -> Option<T> {
-    match answer {
-        Err(UseCaseError::InternalError(error)) => panic!("{error}"),
-        other => other.ok(),
-    }
+pub fn accepted<T, R: Debug>(answer: impl ResultExt<T, R>) -> Option<T> {
+    answer.or_refusal().ok()
 }
 
 /// Declares the applications, and no rules for forward auth.

@@ -12,8 +12,8 @@ use anyhow::{Context as _, Result, anyhow, bail};
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, join, join_all};
 use parking_lot::Mutex;
+use postern_admin::Admin;
 use postern_admin::AdminError;
-use postern_admin::Administration;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
@@ -48,7 +48,7 @@ const DAMAGED_SCRUB_INTERVAL: Duration = Duration::from_mins(10);
 /// The services and settings from which the checks get their facts.
 pub struct Sources {
     pub backend: Arc<Backend>,
-    pub admin: Administration,
+    pub admin: Admin,
     pub maintenance: Maintenance,
     pub store: OpenStore,
     pub backups: Option<BackupSettings>,
@@ -349,7 +349,7 @@ async fn with_timeout(check: Check, findings: BoxFuture<'_, Result<Vec<Finding>>
 }
 
 /// Converts an `AdminError` to an `anyhow::Error`, for checks that call the administration service.
-pub fn admin_error(error: AdminError) -> anyhow::Error {
+fn admin_error(error: AdminError) -> anyhow::Error {
     match error {
         AdminError::InternalError(error) => error.into(),
         AdminError::Refused(refusal) => anyhow!("refused: {refusal:?}"),

@@ -1,7 +1,7 @@
 //! On a portal without a mail server (`mail.hold`), finds the people who need the operator to read out an email code
 //! whenever they sign in.
 
-use postern_admin::Administration;
+use postern_admin::Admin;
 use postern_admin::checks::Severity::Advice;
 use postern_admin::checks::{Check, Finding};
 use postern_core::assurance;
@@ -14,13 +14,12 @@ const MAX_NAMED_ACCOUNTS: usize = 20;
 
 /// Returns advice that lists the active accounts which have no passkey that can sign them in without an email code.
 /// Returns `None` if there are no such accounts.
-pub async fn check_accounts(admin: &Administration) -> Result<Option<Finding>, InternalError> {
-    let shared = &admin.shared;
-    let now = shared.backend.now();
+pub async fn check_accounts(admin: &Admin) -> Result<Option<Finding>, InternalError> {
+    let now = admin.backend.now();
 
     let mut addresses = Vec::new();
-    for ids in shared.people.all_ids().await?.chunks(BATCH_SIZE) {
-        for found in shared.repository.load_accounts(ids).await? {
+    for ids in admin.people.all_ids().await?.chunks(BATCH_SIZE) {
+        for found in admin.repository.load_accounts(ids).await? {
             let user = &found.user;
             if !user.is_invited() && !user.is_disabled_or_ended(now) && !user.factors.iter().any(assurance::is_passkey)
             {

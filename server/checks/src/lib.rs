@@ -12,4 +12,4 @@ mod data;
 mod held_emails;
 mod passkeys;
 
-pub use checker::{Checker, FurtherCheck, Serving, Sources, admin_error, failure};
+pub use checker::{Checker, FurtherCheck, Serving, Sources, failure};

@@ -50,9 +50,8 @@ pub async fn run(command: Command, _: &Config, _: &impl AsyncFn(Request, OnReply
 
 pub async fn execute(
     _: &OrganisationServices,
-    _: &Settings,
     request: Request,
-    _: &str,
+    _: &postern_admin::Admin,
     _: &Sender<Reply>,
 ) -> Result<Output, CommandError> {
     match request {}

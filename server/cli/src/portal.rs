@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use anyhow::Result;
 use async_trait::async_trait;
-use postern_admin::Administration;
+use postern_admin::Admin;
 use postern_admin::upkeep::Upkeep;
 use postern_backup::{Maintenance, Restorer};
 use postern_backup_files::BackupSource;
@@ -53,7 +53,7 @@ pub trait Portal {
 /// The services that commands use.
 pub struct CommandServices {
     pub backend: Arc<Backend>,
-    pub admin: Administration,
+    pub admin: Admin,
     pub mfa_api: MfaApi,
     pub maintenance: Maintenance,
     pub upkeep: Upkeep,

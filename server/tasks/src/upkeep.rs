@@ -60,7 +60,7 @@ async fn follow_people(upkeep: Upkeep) {
     loop {
         sleep(PEOPLE_INTERVAL).await;
         // Ignore store errors, which the health check reports.
-        _ = upkeep.people.follow_changes().await;
+        _ = upkeep.admin.people.follow_changes().await;
     }
 }
 
@@ -73,7 +73,7 @@ async fn record_failures(upkeep: Upkeep) {
 }
 
 async fn erase_expired_activity(upkeep: Upkeep) {
-    let mut schedule = Schedule::new(upkeep.backend.clone(), "activity");
+    let mut schedule = Schedule::new(upkeep.admin.backend.clone(), "activity");
     loop {
         sleep(SCHEDULE_INTERVAL).await;
         let job = async { best_effort("erasure of old activity", upkeep.erase_expired_activity().await).is_some() };
@@ -84,8 +84,8 @@ async fn erase_expired_activity(upkeep: Upkeep) {
 /// Runs the hourly account maintenance: corrects the stored times of email codes, sends notices of upcoming expiries,
 /// and deletes unused accounts.
 async fn maintain_accounts(upkeep: Upkeep) {
-    let mut schedule = Schedule::new(upkeep.backend.clone(), "accounts");
-    let settings = format!("{:?}", upkeep.backend.settings.delete_unused_after);
+    let mut schedule = Schedule::new(upkeep.admin.backend.clone(), "accounts");
+    let settings = format!("{:?}", upkeep.admin.backend.settings.delete_unused_after);
     loop {
         let job = async {
             best_effort("correction of email code times", upkeep.correct_email_code_times().await);

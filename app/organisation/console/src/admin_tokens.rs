@@ -44,7 +44,7 @@ async fn load_revoke(admin: Management, frame: Frame) -> UiResult {
 /// Looks up an admin token by its ID among the tokens of the signed-in account. Expired tokens are found too.
 fn own_token(me: &SignedIn, id: &str) -> Result<AdminToken> {
     let token = me.state.user().admin_tokens().iter().find(|token| token.id.to_string() == id);
-    Ok(token.cloned().ok_or(AdminRefusal::NoAdminToken)?)
+    Ok(token.cloned().ok_or(ManagementRefusal::NoAdminToken)?)
 }
 
 #[server(prefix = "/forms", endpoint = "admin/tokens/create", protocol = HtmlForm<Console>)]

@@ -1,9 +1,9 @@
 //! Streams files to an admin.
 
 use axum::response::{IntoResponse, Redirect, Response};
-use postern_admin::Result;
 
 use crate::prelude::*;
+use postern_management::Result;
 
 /// Responds with the download that `file` produces. If the user is not an admin or the download is refused, redirects
 /// to the URL `page`, which explains why.

@@ -3,14 +3,16 @@
 //! The store may still be down then, so the result cannot travel to the next page as a flash message. The form answers
 //! with a page instead, whose frame it has loaded before writing anything.
 
-use postern_admin::AdminError;
 use postern_web::api::ToProblem as _;
 
 use crate::prelude::*;
 
 /// Returns the answer to a form whose list has failed with `error`. Other errors than an interruption are passed on.
-pub fn reply(frame: Frame, title: String, error: AdminError) -> UiResult {
-    let AdminError::Refused(refusal @ AdminRefusal::Interrupted(_)) = error else { return Err(error.into()) };
+pub fn reply(frame: Frame, title: String, error: impl Into<ManagementError>) -> UiResult {
+    let error = error.into();
+    let ManagementError::Refused(ManagementRefusal::Admin(refusal @ AdminRefusal::Interrupted(_))) = error else {
+        return Err(error.into());
+    };
     let status = refusal.to_problem().status();
     let back = view! { <ButtonLink label=t!("console-back-to", name = title.as_str()) href=frame.page.path() /> };
     let frame = Frame { flash: refusal.into(), ..frame };

@@ -46,12 +46,13 @@ use axum::extract::FromRequestParts;
 use http::Uri;
 use http::request::Parts;
 use postern_admin::status_api::Process;
-use postern_admin::{AccountView, AdminError, AdminRefusal, Result};
+use postern_admin::{AccountView, AdminRefusal};
 use postern_core::model::{Permission, Role, SessionContext};
 use postern_core::rules::Availability;
 use postern_identity::audit::Trial;
 use postern_management::Management;
-use postern_management::{Authorizer, Totals};
+use postern_management::Result;
+use postern_management::{Authorizer, ManagementError, ManagementRefusal, Totals};
 use postern_sign_in::factors::passkey::PasskeyService;
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Confirmation, FormBody};
@@ -140,7 +141,7 @@ impl Frame {
     }
 
     /// Shows a refusal that is about the page's own URL, and not about a submitted form.
-    pub fn refuse(&mut self, refusal: AdminRefusal) {
+    pub fn refuse(&mut self, refusal: ManagementRefusal) {
         self.flash = refusal.into();
         self.flash.clone().show();
     }
@@ -148,9 +149,9 @@ impl Frame {
     /// Handles the result of a query that was built from the page's URL, such as a search. If the query was refused,
     /// this puts the reason into the page's flash message and returns `None`. `Forbidden` and internal errors are
     /// returned as errors.
-    pub fn or_show<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
-        match result {
-            Err(AdminError::Refused(refusal)) if refusal != AdminRefusal::Forbidden => {
+    pub fn or_show<T>(&mut self, result: Result<T, impl Into<ManagementError>>) -> Result<Option<T>> {
+        match result.map_err(Into::into) {
+            Err(ManagementError::Refused(refusal)) if refusal != AdminRefusal::Forbidden.into() => {
                 self.refuse(refusal);
                 Ok(None)
             }
@@ -201,22 +202,19 @@ impl FromRequestParts<Console> for Management {
 
         let visitor = Visitor::from_request_parts(parts, console).await?;
         let state = if visitor.context.is_signed_in() { Some(visitor.state().await?) } else { None };
-        let management = authorize_session(&console.authorizer, &visitor.context, state.as_deref()).await?;
+        let mut management = authorize_session(&console.authorizer, &visitor.context, state.as_deref()).await?;
 
-        let management = management.map(|mut admin| {
-            admin = admin.for_request(parts);
-            if let Some(FormBody(body)) = use_context() {
-                admin = admin.with_parameters(url::form_urlencoded::parse(&body));
-            }
-            if let Some(Confirmation { factor, changes, .. }) = use_context() {
-                admin = admin.with_assertion(factor, &changes);
-            }
-            // A page that shows a form again counts as a trial too, so that cancelling a step-up does not lead to another.
-            if let Some(trial) = use_context().or_else(|| FlashMessage::shown().form.is_some().then(Trial::default)) {
-                admin.admin = admin.for_trial(trial);
-            }
-            admin
-        });
+        management.note_request(parts);
+        if let Some(FormBody(body)) = use_context() {
+            management.note_parameters(url::form_urlencoded::parse(&body));
+        }
+        if let Some(Confirmation { factor, changes, .. }) = use_context() {
+            management.note_assertion(factor, &changes);
+        }
+        // A page that shows a form again counts as a trial too, so that cancelling a step-up does not lead to another.
+        if let Some(trial) = use_context().or_else(|| FlashMessage::shown().form.is_some().then(Trial::default)) {
+            management.begin_trial(trial);
+        }
         // Cache the result, because a page extracts `Management` twice: once directly and once for its `Frame`.
         parts.extensions.insert(management.clone());
         Ok(management)

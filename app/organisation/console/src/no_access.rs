@@ -17,7 +17,7 @@ use crate::prelude::*;
 /// A page with a form calls `Admin::require` first. If the admin then has to verify again (a step-up), the browser
 /// returns to the same URL afterwards.
 pub async fn explain_refusal(uri: Uri, response: Response) -> UiResult<Response> {
-    let refusal = response.extensions().get().and_then(FormRefusal::decode::<AdminRefusal>);
+    let refusal = response.extensions().get().and_then(FormRefusal::decode::<ManagementRefusal>);
     let Some(refusal) = refusal else { return Ok(response) };
 
     let visitor: Visitor = extract().await?;
@@ -25,7 +25,7 @@ pub async fn explain_refusal(uri: Uri, response: Response) -> UiResult<Response>
     let page = requested_page(&uri);
     let query = uri.query().unwrap_or_default();
 
-    let reply = if let AdminRefusal::Shared(Refusal::StepUp { with }) = refusal {
+    let reply = if let ManagementRefusal::Admin(AdminRefusal::Shared(Refusal::StepUp { with })) = refusal {
         PendingStepUp::begin(&visitor, RefusedForm::for_page(page, query), with).await?
     } else if let Some(frame) = use_context() {
         refusal_reply(frame, &refusal)
@@ -41,9 +41,9 @@ pub async fn explain_refusal(uri: Uri, response: Response) -> UiResult<Response>
 }
 
 /// Tells an admin why a page was refused, with the status that the admin API gives for the same reason.
-fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
+fn refusal_reply(frame: Frame, refusal: &ManagementRefusal) -> Reply {
     let message = match refusal {
-        AdminRefusal::Forbidden => message!("admin-no-access", contact = contact()),
+        ManagementRefusal::Admin(AdminRefusal::Forbidden) => message!("admin-no-access", contact = contact()),
         _ => Message::new(t!("console-cannot-show"), refusal.message()),
     };
     page_reply(message.title.clone(), refused_view(frame, message)).status(refusal.to_problem().status())

@@ -1,23 +1,25 @@
 //! Explains refusals in the console's terms, rather than those of the admin API.
 
+use postern_admin::error::no_group;
 use postern_admin::{AdminRefusal, Field};
 use postern_applications::{InvalidField, MAX_MEMBERS, SentGroup, SentGroups};
 use postern_core::model::Refusal;
 use postern_identity::import::invalid;
+use postern_management::ManagementRefusal;
 
 /// Explains a refusal. Fields are named by their labels in the console, rather than by their names in the admin API.
-pub fn explain(refusal: &AdminRefusal) -> String {
+pub fn explain(refusal: &ManagementRefusal) -> String {
     let field = match refusal {
-        AdminRefusal::InvalidApplication(field) => field,
-        AdminRefusal::Invalid(field) => return invalid_field(*field),
-        AdminRefusal::Shared(Refusal::BadSetting(field)) => return invalid_setting(field.name()),
-        AdminRefusal::UnknownGroup { name, .. } => {
-            return t!("admin-refusal-no-group", name = name.as_str());
+        ManagementRefusal::InvalidApplication(field) => field,
+        ManagementRefusal::Admin(AdminRefusal::Invalid(field)) => return invalid_field(*field),
+        ManagementRefusal::Admin(AdminRefusal::Shared(Refusal::BadSetting(field))) => {
+            return invalid_setting(field.name());
         }
-        AdminRefusal::RadiusClientTaken { client, name } => {
+        ManagementRefusal::Admin(AdminRefusal::UnknownGroup { name, .. }) => return no_group(name),
+        ManagementRefusal::RadiusClientTaken { client, name } => {
             return t!("application-radius-client-taken", client = client, name = name);
         }
-        AdminRefusal::InvalidHost { host, problem } => return problem.describe(host),
+        ManagementRefusal::InvalidHost { host, problem } => return problem.describe(host),
         _ => return refusal.message(),
     };
 

@@ -1,7 +1,8 @@
 //! Carries out the [`AccountAction`]s that exist only in an organisation's portal, and decides whom an action on
 //! several people skips.
 
-use postern_admin::{AccountAction, AccountOperation, AccountRef, ActionOutcome, AdminRefusal, Field, Result, parse};
+use crate::error::{ManagementRefusal, Result};
+use postern_admin::{AccountAction, AccountOperation, AccountRef, ActionOutcome, Field, parse};
 use postern_core::assurance;
 use postern_core::model::{FactorLevel, Group, Timestamp, User};
 use postern_identity::accounts::FoundAccount;
@@ -36,7 +37,7 @@ pub enum Skip {
     OwnAccount,
     /// The account has a role, and the admin may not manage roles.
     HasRole,
-    Refused(AdminRefusal),
+    Refused(ManagementRefusal),
     /// The store failed during this person's change, which may or may not have been saved.
     Interrupted,
     /// The action was interrupted before it was this person's turn.
@@ -48,7 +49,7 @@ impl Management {
     ///
     /// # Errors
     ///
-    /// Fails in the same cases as [`Administration::apply`](postern_admin::Administration::apply).
+    /// Fails in the same cases as [`Admin::apply`](postern_admin::Admin::apply).
     pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
         let value = operation.value.as_deref().unwrap_or_default().trim();
         let approval_code = non_blank(operation.approval_code.as_ref());
@@ -66,7 +67,7 @@ impl Management {
             AccountAction::Remind => self.email().remind(account, &Reminder::SECOND_FACTOR).await?,
             AccountAction::RemindPasskey => self.email().remind(account, &Reminder::PASSKEY).await?,
             AccountAction::Unlink => self.directory().unlink(account).await?,
-            _ => return self.administration.apply(account, operation).await,
+            _ => return Ok(self.admin.apply(account, operation).await?),
         }
         Ok(ActionOutcome::Done)
     }
@@ -84,7 +85,7 @@ impl Management {
             }
             AccountAction::RemoveGroup => (!is_member?).then_some(Skip::NotMember),
             AccountAction::SendInvitation | AccountAction::ResendInvitation | AccountAction::RevokeInvitation => {
-                skip_invitation(action, user, self.shared.backend.now())
+                skip_invitation(action, user, self.admin.backend.now())
             }
             AccountAction::Remind => {
                 let refusal = self.email().check_reminder(user, &Reminder::SECOND_FACTOR).err()?;

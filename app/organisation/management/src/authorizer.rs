@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::error::{ManagementRefusal, Result};
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
 use http::header;
@@ -19,9 +20,9 @@ use postern_web::session::Notes;
 use strum::VariantArray as _;
 
 use crate::management::Management;
+use postern_admin::AdminRefusal;
 use postern_admin::admin::{Identity, step_up};
 use postern_admin::has_console_passkey;
-use postern_admin::{AdminRefusal, Result};
 
 /// How precisely the last use of an admin token is recorded. The time is written to the store at most once in this
 /// period.
@@ -43,11 +44,11 @@ impl Authorizer {
     ///
     /// Fails with `Forbidden` if the account has no role, and with `KeyNotConfirmed` if it has no console passkey. If
     /// the session has not used the console passkey yet, asks for a step-up.
-    pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<Management, AdminRefusal> {
+    pub fn for_session(&self, context: &SessionContext, state: &SessionState) -> Result<Management, ManagementRefusal> {
         let user = state.user();
         let grant = user.role().ok_or(AdminRefusal::Forbidden)?;
         let Some(proof) = assurance::role_proof(user, context.session.handle) else {
-            return Err(if has_console_passkey(user) { step_up() } else { AdminRefusal::KeyNotConfirmed });
+            return Err(if has_console_passkey(user) { step_up().into() } else { ManagementRefusal::KeyNotConfirmed });
         };
         Ok(self.acting_as(Identity {
             actor: Actor::account(ActorKind::Session, context.session.user, user),
@@ -67,10 +68,10 @@ impl Authorizer {
     /// Fails with `InvalidToken`, or with `TooManyInvalidTokens` once the network has sent too many invalid tokens. A
     /// valid token is never rate limited.
     pub async fn for_token(&self, text: &str, network: Network) -> Result<Management> {
-        let backend = &self.0.shared.backend;
+        let backend = &self.0.admin.backend;
         let value = text.parse::<AdminTokenValue>().ok();
         if let Some(value) = &value
-            && let Some((user, _)) = self.0.shared.repository.load(value.user(), backend.now()).await?
+            && let Some((user, _)) = self.0.admin.repository.load(value.user(), backend.now()).await?
             && let Some(grant) = user.role()
             && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
         {
@@ -94,20 +95,20 @@ impl Authorizer {
 
         let id = value.map(|value| value.id().to_string()).unwrap_or_default();
         let count = backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?;
-        count.or_refuse(|until| AdminRefusal::TooManyInvalidTokens { until })?;
+        count.or_refuse(|until| ManagementRefusal::TooManyInvalidTokens { until })?;
         tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");
-        Err(AdminRefusal::InvalidToken.into())
+        Err(ManagementRefusal::InvalidToken.into())
     }
 
     fn acting_as(&self, identity: Identity) -> Management {
-        self.0.clone().map(|admin| admin.acting_as(identity))
+        self.0.for_admin(self.0.admin.acting_as(identity))
     }
 
     /// Records the time at which an admin token was last used. The owner of a token that is in use is warned before it
     /// expires.
     async fn record_use(&self, value: &AdminTokenValue) -> Result<(), InternalError> {
-        let editor = &self.0.shared.editor;
-        let mut tx = self.0.shared.backend.begin();
+        let editor = &self.0.admin.editor;
+        let mut tx = self.0.admin.backend.begin();
         let Some(mut edit) = editor.edit(&mut tx, value.user()).await? else { return Ok(()) };
 
         let grant = edit.user.account.as_mut().and_then(|account| account.organisation.role.as_mut());
@@ -124,7 +125,7 @@ impl Authorizer {
     /// Returns the permissions of the demo's administrator, if the portal is a demo and this session has been let into
     /// its console. The demo's administrator cannot manage roles, because that requires a console passkey.
     pub async fn for_demo(&self, context: &SessionContext) -> Result<Option<Management>, InternalError> {
-        let notes = Notes::new(Arc::clone(&self.0.shared.backend));
+        let notes = Notes::new(Arc::clone(&self.0.admin.backend));
         if !notes.is_demo_administrator(context).await? {
             return Ok(None);
         }
@@ -142,13 +143,15 @@ impl FromRequestParts<Authorizer> for Management {
         let network = request.extensions.get().copied().unwrap_or(Network::LOCAL);
         let admin = match bearer_token(&request.headers) {
             Some(token) => authorizer.for_token(token, network).await,
-            None => Err(AdminRefusal::InvalidToken.into()),
+            None => Err(ManagementRefusal::InvalidToken.into()),
         };
-        let admin =
+        let mut admin =
             admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())?;
 
         // Ignore a malformed path here, because the handler's own extractor reports it.
         let parameters = RawPathParams::from_request_parts(request, authorizer).await;
-        Ok(admin.map(|admin| admin.for_request(request).with_parameters(parameters.iter().flatten())))
+        admin.note_request(request);
+        admin.note_parameters(parameters.iter().flatten());
+        Ok(admin)
     }
 }

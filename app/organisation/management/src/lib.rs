@@ -1,10 +1,9 @@
 //! Manages an organisation: its applications, groups, roles, hardware tokens and directory. The console (`/admin`), the
 //! admin API (`/api/v1/admin`) and the command line call the same use cases.
 //!
-//! Each area has a service. Services come from a [`Management`], which wraps the `Administration` of `postern-admin`,
-//! and is bound to the same admin. Routes and pages get one only from the [`Authorizer`].
+//! Each area has a service. Services come from a [`Management`], which wraps an `Admin` of `postern-admin`. Routes and pages get one only from the [`Authorizer`].
 //!
-//! All use cases fail with an `AdminError`. An unavailable store is one, which the `# Errors` sections do not repeat.
+//! All use cases fail with a [`ManagementError`]. An unavailable store is one, which the `# Errors` sections do not repeat.
 //!
 //! May use `postern-admin`, `postern-sso`, `postern-directory` and the crates in `app/shared`.
 //!
@@ -38,6 +37,7 @@ mod applications;
 mod authorizer;
 mod directory;
 mod email;
+mod error;
 mod groups;
 mod hardware_tokens;
 mod management;
@@ -59,6 +59,7 @@ pub use applications::{
 pub use authorizer::Authorizer;
 pub use directory::{DirectoryDetails, DirectoryRequest, DirectoryRun, DirectoryService, RunResult};
 pub use email::{EmailService, MailStatus, Reminder};
+pub use error::{ManagementError, ManagementRefusal, Result};
 pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupService, GroupView};
 pub use hardware_tokens::{
     HardwareTokenService, HardwareTokenView, InventoryToken, SeedEncoding, SeedFields, SeedFile, TokenAssignee,

@@ -1,5 +1,6 @@
 //! Grants and revokes roles.
 
+use crate::error::Result;
 use postern_core::model::{Role, RoleGrant};
 use postern_identity::audit::Action;
 use postern_identity::email::AccountChange;
@@ -8,23 +9,21 @@ use crate::management::Management;
 use postern_admin::AccountAction;
 use postern_admin::AccountRef;
 use postern_admin::Admin;
+use postern_admin::AdminRefusal;
 use postern_admin::Field;
-use postern_admin::targets::{Change, Targets, account_mut};
-use postern_admin::{AccountService, require_other_administrator};
-use postern_admin::{AdminRefusal, Result};
+use postern_admin::require_other_administrator;
+use postern_admin::targets::{Change, account_mut};
 
 /// Grants and revokes roles.
 #[derive(Clone)]
 pub struct RoleService {
     admin: Admin,
-    targets: Targets,
-    accounts: AccountService,
 }
 
 impl Management {
     /// Returns the use cases for roles.
     pub fn roles(&self) -> RoleService {
-        RoleService { admin: self.admin.clone(), targets: self.targets(), accounts: self.accounts() }
+        RoleService { admin: self.admin.clone() }
     }
 }
 
@@ -39,14 +38,14 @@ impl RoleService {
     /// their own passkey, and with `LastAdministrator` if no other administrator would remain. A session is asked for a
     /// step-up for this request. Also fails if the account is not found, or the admin may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::GrantRole, account).await?.id;
+        let id = self.admin.find_for(AccountAction::GrantRole, account).await?.id;
         self.admin.require_person()?;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 if role != Role::Administrator {
-                    self.accounts.require_successor(tx, &edit).await?;
+                    self.admin.accounts().require_successor(tx, &edit).await?;
                 }
 
                 let account = account_mut(&mut edit.user)?;
@@ -68,15 +67,15 @@ impl RoleService {
                 account.organisation.role.get_or_insert_with(|| RoleGrant::new(role)).role = role;
                 if let Some(approval_code) = approval_code {
                     self.admin.check_own_account(AccountAction::ApproveKey, id)?;
-                    self.accounts.stage_approval(&mut edit, approval_code)?;
+                    self.admin.accounts().stage_approval(&mut edit, approval_code)?;
                 }
 
                 if old != Some(role) && edit.user.ends_at().is_some() {
                     require_other_administrator(tx, &edit).await?;
                 }
 
-                self.targets
-                    .save(tx, edit, self.targets.notified_change(AccountChange::RoleChanged(Some(role))))
+                self.admin
+                    .save_change(tx, edit, self.admin.notified_change(AccountChange::RoleChanged(Some(role))))
                     .await?;
                 Ok(())
             })
@@ -91,20 +90,20 @@ impl RoleService {
     /// Fails if the account has no role, and with `LastAdministrator` if no other administrator would remain. Also
     /// fails if the account is not found, or the admin may not change it.
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::RevokeRole, account).await?.id;
+        let id = self.admin.find_for(AccountAction::RevokeRole, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit(tx, id).await?;
-                self.accounts.require_successor(tx, &edit).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
+                self.admin.accounts().require_successor(tx, &edit).await?;
 
                 let account = account_mut(&mut edit.user)?;
                 let grant = account.organisation.role.take().ok_or(AdminRefusal::Invalid(Field::Role))?;
                 account.changes.withdraw_all(tx.now);
 
                 let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());
-                self.targets
-                    .save(tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
+                self.admin
+                    .save_change(tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
                     .await?;
                 Ok(())
             })

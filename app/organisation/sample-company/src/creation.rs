@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_admin::{AdminError, AdminRefusal, Result};
+use postern_admin::AdminRefusal;
 use postern_applications::{ApplicationFields, Registry};
 use postern_core::model::{GroupId, GroupName, Timestamp, UserId};
 use postern_core::port::Revision;
@@ -12,6 +12,7 @@ use postern_core::rules::level;
 use postern_identity::Backend;
 use postern_identity::audit::{Action, AuditEvent};
 use postern_management::GroupFields;
+use postern_management::{ManagementError, ManagementRefusal, Result};
 use tokio::task::JoinSet;
 use tracing::instrument::WithSubscriber as _;
 use tracing::subscriber::NoSubscriber;
@@ -138,8 +139,9 @@ impl<'a> Creation<'a> {
         for (application, connection) in [(&MONITORING, proxy), (&VPN, connections::radius())] {
             match register(simulation, application, connection, registrations).await {
                 Ok(_)
-                | Err(AdminError::Refused(AdminRefusal::InvalidHost { .. } | AdminRefusal::RadiusClientTaken { .. })) =>
-                    {}
+                | Err(ManagementError::Refused(
+                    ManagementRefusal::InvalidHost { .. } | ManagementRefusal::RadiusClientTaken { .. },
+                )) => {}
                 Err(error) => return Err(error),
             }
         }
@@ -164,7 +166,7 @@ impl<'a> Creation<'a> {
 
     /// Schedules the change after which [`REPORTS`] needs a passkey.
     async fn announce_passkeys(&self, simulation: &Simulation, applications: &BTreeMap<String, String>) -> Result<()> {
-        let id = applications.get(REPORTS).ok_or(AdminRefusal::NoApplication)?;
+        let id = applications.get(REPORTS).ok_or(ManagementRefusal::NoApplication)?;
         let level_from = Some(self.portal.settings.time_zone.iso_day(self.now + PASSKEY_NOTICE));
         let fields = ApplicationFields { level: Some(level::PASSKEY), level_from, ..ApplicationFields::default() };
         simulation.use_cases.admin.applications().change(id, &fields).await?;
@@ -194,11 +196,11 @@ async fn register(
     for name in numbered(application.name, " ") {
         fields.name = Some(name);
         match simulation.use_cases.admin.applications().register(&fields).await {
-            Err(AdminError::Refused(AdminRefusal::ApplicationNameTaken)) => {}
+            Err(ManagementError::Refused(ManagementRefusal::ApplicationNameTaken)) => {}
             registered => return Ok(registered?.id),
         }
     }
-    Err(AdminRefusal::ApplicationNameTaken.into())
+    Err(ManagementRefusal::ApplicationNameTaken.into())
 }
 
 /// Stores when each application was opened last. `events` are ordered by time.

@@ -4,7 +4,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_admin::{AdminRefusal, Result};
+use postern_admin::AdminRefusal;
 use postern_core::engine::{UseCaseError, none_if_refused};
 use postern_core::factor::{passkey, totp};
 use postern_core::model::{
@@ -14,6 +14,7 @@ use postern_core::model::{
 use postern_identity::admission::Invitee;
 use postern_identity::hardware_tokens::TokenSeed;
 use postern_identity::sessions::CompletedSignIn;
+use postern_management::{ManagementError, ManagementRefusal, Result};
 use postern_sso::oidc::{self, Parameters};
 use postern_walkthrough::devices::demo_key::{DemoKey, KeyModel, SoftwareKey};
 
@@ -247,11 +248,13 @@ impl History {
     async fn open(&self, context: &SessionContext, application: &Application) -> Result<()> {
         self.clock.advance(STEP);
         let UseCases { identity, provider, .. } = &self.simulation.use_cases;
-        let id = self.registrations.applications.get(application.slug).ok_or(AdminRefusal::NoApplication)?;
+        let id = self.registrations.applications.get(application.slug).ok_or(ManagementRefusal::NoApplication)?;
         // The code is never redeemed, so the verifier does not matter.
         let client = Client::new(provider.issuer(), application.slug, id, String::new());
         let parameters = Parameters::from_iter(client.authorization_parameters());
-        let as_missing = |error: oidc::UseCaseError| error.map_refusal(|_| AdminRefusal::NoApplication);
+        let as_missing = |error: oidc::UseCaseError| {
+            error.into_refusal().map_or_else(ManagementError::from, |_| ManagementRefusal::NoApplication.into())
+        };
         let (registered, callback) = provider.find_callback(&parameters, context.network).await.map_err(as_missing)?;
         let request = provider.read_request(&parameters, &registered, &callback).await.map_err(as_missing)?;
         let state = identity.sessions.load_state(context).await?;

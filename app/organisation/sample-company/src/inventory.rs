@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use postern_admin::Result;
 use postern_core::model::Secret;
 use postern_identity::hardware_tokens::TokenSeed;
+use postern_management::Result;
 use postern_management::SeedFile;
 use postern_walkthrough::devices::token::simulated_token;
 

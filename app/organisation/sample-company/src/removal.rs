@@ -1,12 +1,12 @@
 //! Removes the records of a sample company, by their ids. Each step is safe to repeat after an interruption.
 
 use futures::future::try_join_all;
-use postern_admin::{AdminError, AdminRefusal, Result};
 use postern_core::engine::none_if_refused;
 use postern_core::model::{EmailAddress, GroupId, UserId, UserName};
 use postern_identity::audit::Action;
 use postern_identity::{DeletionReason, accounts};
 use postern_management::GroupDetails;
+use postern_management::{ManagementError, ManagementRefusal, Result};
 
 use super::simulation::{Simulation, UseCases};
 use super::tables::{self, SampleRecord};
@@ -63,16 +63,16 @@ async fn remove_account(
 ) -> Result<()> {
     remove_api_keys(simulation, address).await?;
 
-    let UseCases { identity, deletion, admin, .. } = &simulation.use_cases;
+    let admin = &simulation.use_cases.upkeep.admin;
     let backend = &simulation.backend;
     let address_key = accounts::tables::address(&backend.lookup, &address.normalized());
     let name_key = accounts::tables::user_name(&backend.lookup, user_name);
 
     backend
         .transact(async |tx| {
-            if let Some(edit) = identity.editor.edit(tx, id).await? {
+            if let Some(edit) = admin.editor.edit(tx, id).await? {
                 let reason = DeletionReason::Requested { releases_address: true };
-                deletion.stage(tx, edit, reason, admin.event(Action::AccountDeleted)).await?;
+                admin.deletion.stage(tx, edit, reason, admin.event(Action::AccountDeleted)).await?;
             }
 
             if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
@@ -99,7 +99,7 @@ async fn remove_api_keys(simulation: &Simulation, address: &EmailAddress) -> Res
 
 async fn remove_application(simulation: &Simulation, id: &str) -> Result<()> {
     match simulation.use_cases.admin.applications().remove(id).await {
-        Err(AdminError::Refused(AdminRefusal::NoApplication)) => Ok(()),
+        Err(ManagementError::Refused(ManagementRefusal::NoApplication)) => Ok(()),
         removed => removed,
     }
 }
@@ -107,7 +107,9 @@ async fn remove_application(simulation: &Simulation, id: &str) -> Result<()> {
 /// Deletes a sample hardware token. If the token is assigned to a visitor's own account, the visitor keeps it.
 async fn remove_token_unless_assigned(simulation: &Simulation, serial: &str) -> Result<()> {
     match simulation.use_cases.admin.hardware_tokens().delete(serial).await {
-        Err(AdminError::Refused(AdminRefusal::NoHardwareToken | AdminRefusal::HardwareTokenAssigned)) => Ok(()),
+        Err(ManagementError::Refused(
+            ManagementRefusal::NoHardwareToken | ManagementRefusal::HardwareTokenAssigned,
+        )) => Ok(()),
         removed => removed,
     }
 }
@@ -116,7 +118,7 @@ async fn remove_token_unless_assigned(simulation: &Simulation, serial: &str) -> 
 async fn remove_group_unless_used(simulation: &Simulation, id: GroupId) -> Result<bool> {
     let admin = &simulation.use_cases.admin;
     let GroupDetails { name, group, applications, is_in_file } = match admin.groups().get(&id.to_string()).await {
-        Err(AdminError::Refused(AdminRefusal::UnknownGroupId)) => return Ok(true),
+        Err(ManagementError::Refused(ManagementRefusal::UnknownGroupId)) => return Ok(true),
         details => details?,
     };
     if group.members > 0 || !applications.is_empty() || is_in_file {

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_admin::AdminRefusal;
 use postern_applications::Registry;
 use postern_backup::stage_demo_marker;
 use postern_core::engine::InternalError;
@@ -11,10 +10,11 @@ use postern_core::model::UserId;
 use postern_core::port::{Expect, Revision};
 use postern_identity::Backend;
 use postern_identity::audit::{AuditEvent, AuditLog};
+use postern_management::ManagementError;
 use tokio::sync::Mutex;
 
 use super::creation::Creation;
-use super::error::{CompanyRefusal, Result};
+use super::error::{CompanyRefusal, Result, UseCaseError};
 use super::simulation::{Factory, UseCases};
 use super::tables::{self, Company, State};
 
@@ -95,7 +95,7 @@ impl SampleCompany {
         } else {
             let creation = Creation::new(&self.backend, &self.registry, &*self.factory, revision);
             let added = Box::pin(creation.add_employee(&company)).await;
-            let id = added.map_err(|error| error.map_refusal(|refusal| log_refusal(&refusal)))?;
+            let id = added.map_err(not_created)?;
             company.added_employees.push(id);
             id
         };
@@ -116,7 +116,7 @@ impl SampleCompany {
     async fn replace(&self, state: Option<(State, Revision)>) -> Result<Company> {
         let lease = self.take_lease(state).await?;
         let created = Box::pin(Creation::new(&self.backend, &self.registry, &*self.factory, lease).run()).await;
-        let (company, events) = created.map_err(|error| error.map_refusal(|refusal| log_refusal(&refusal)))?;
+        let (company, events) = created.map_err(not_created)?;
         self.write_state(Some(lease), &State::Ready(company.clone()), &events).await?;
         Ok(company)
     }
@@ -162,7 +162,9 @@ impl SampleCompany {
     }
 }
 
-fn log_refusal(refusal: &AdminRefusal) -> CompanyRefusal {
-    tracing::error!(reason = refusal.message(), "failed to create the sample company");
-    CompanyRefusal::NotCreated
+fn not_created(error: ManagementError) -> UseCaseError {
+    error.into_refusal().map_or_else(UseCaseError::from, |refusal| {
+        tracing::error!(reason = refusal.message(), "failed to create the sample company");
+        CompanyRefusal::NotCreated.into()
+    })
 }

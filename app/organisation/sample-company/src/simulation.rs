@@ -15,7 +15,7 @@ use postern_identity::email::CodeForm;
 use postern_identity::factor_method::FactorAnswer;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::sessions::CompletedSignIn;
-use postern_identity::{AccountDeletion, Backend, IdentityServices, Settings};
+use postern_identity::{Backend, IdentityServices, Settings};
 use postern_management::Management;
 use postern_mfa_api::MfaApi;
 use postern_self_service::Accounts;
@@ -37,7 +37,6 @@ pub struct UseCases {
     pub identity: IdentityServices,
     pub accounts: Accounts,
     pub mfa_api: MfaApi,
-    pub deletion: AccountDeletion,
     pub email_codes: EmailCodes,
     pub sign_in: SignIn,
     pub totp: TotpService,

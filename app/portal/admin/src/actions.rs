@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use crate::account_action::AccountAction;
 use crate::accounts::IssuedRecoveryLink;
-use crate::administration::Administration;
+use crate::admin::Admin;
 use crate::end_date::parse_end_date_or_never;
 use crate::error::{AdminRefusal, Result, parse};
 use crate::field::Field;
@@ -55,7 +55,7 @@ pub enum ActionOutcome {
     RecoveryLink(IssuedRecoveryLink),
 }
 
-impl Administration {
+impl Admin {
     /// Carries out an action on an account, by calling the service method that implements it. That method checks the
     /// admin's permissions.
     ///
@@ -86,7 +86,7 @@ impl Administration {
                 accounts.set_address(account, &parse(value, Field::Address)?).await?;
             }
             AccountAction::SetEndDate => {
-                let ends_at = parse_end_date_or_never(value, self.time_zone())?;
+                let ends_at = parse_end_date_or_never(value, &self.backend.settings.time_zone)?;
                 return Ok(ActionOutcome::State(accounts.set_end_date(account, ends_at).await?));
             }
             AccountAction::Disable => accounts.disable(account).await?,
@@ -113,7 +113,7 @@ impl Administration {
     /// address.
     async fn invited_address(&self, account: AccountRef<'_>) -> Result<EmailAddress> {
         self.require(SupportAccounts)?;
-        let found = self.targets().find_account(account).await?;
+        let found = self.find_account(account).await?;
         Ok(address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?)
     }
 }

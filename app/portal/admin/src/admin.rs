@@ -1,4 +1,5 @@
-//! The admin who is calling the use cases, and the checks of their permissions.
+//! The handle of all admin use cases: who is calling them, the checks of that admin's permissions, and the services
+//! that the use cases are built from.
 //!
 //! An admin in a browser session must confirm changes with their console passkey, in one of two ways. For the changes
 //! that the help desk can make, the session only has to be *fresh*: it has verified the passkey in the last 10 minutes.
@@ -7,22 +8,26 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use postern_applications::{Monitor, Registry};
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction, TransactionBody};
-use postern_core::factor::passkey;
+use postern_core::factor::{Factors, passkey};
 use postern_core::model::{
     FactorId, FactorLevel, Issuer, Network, Permission, Refusal, Role, SessionContext, User, UserId,
 };
-use postern_identity::Backend;
-use postern_identity::accounts::{AccountEditor, UserEdit, tables};
+use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserEdit, UserRepository, tables};
 use postern_identity::audit::{
     Action, Actor, ActorKind, AuditEvent, AuditLog, Trial, digest_of, take_staged, watch_staged,
 };
+use postern_identity::email::EmailQueue;
+use postern_identity::people::People;
+use postern_identity::sessions::SessionService;
+use postern_identity::{AccountDeletion, ApiKeys, Backend, Grants, IdentityServices, Verifier};
 use strum::VariantArray as _;
 
 use super::attempt::Attempt;
 use crate::account_action::AccountAction;
-use crate::error::{AdminError, AdminRefusal, Result};
+use crate::error::{AdminRefusal, Result};
 
 /// Who is calling the use cases, and what they may do.
 pub struct Identity {
@@ -52,7 +57,10 @@ impl Identity {
     }
 }
 
-/// Checks what one admin may do, and attributes audit events to them.
+/// Gives one admin access to the use cases. Each module of this crate adds the method that returns its own service.
+///
+/// The fields and many methods check no permission, because use cases are built from them. Pages and API routes
+/// therefore never get an `Admin`, but a `Management`, which offers only the services.
 #[derive(Clone)]
 pub struct Admin {
     pub identity: Arc<Identity>,
@@ -67,13 +75,64 @@ pub struct Admin {
     /// Whether the request has used a permission that the help desk lacks, and so needs an assertion. All services of
     /// one request share this flag.
     exceeds_help_desk: Arc<AtomicBool>,
-    backend: Arc<Backend>,
-    editor: Arc<AccountEditor>,
-    audit: AuditLog,
+
+    pub backend: Arc<Backend>,
+    pub editor: Arc<AccountEditor>,
+    pub policy: Arc<AccountPolicy>,
+    pub sessions: Arc<SessionService>,
+    pub verifier: Arc<Verifier>,
+    pub factors: Factors,
+    pub repository: UserRepository,
+    pub people: People,
+    pub activity: ActivityLog,
+    pub audit_log: AuditLog,
+    pub emails: EmailQueue,
+    pub registry: Registry,
+    pub monitor: Monitor,
+    pub grants: Arc<dyn Grants>,
+    pub key_owners: Arc<dyn ApiKeys>,
+    pub deletion: AccountDeletion,
 }
 
 impl Admin {
-    pub(crate) fn new(identity: Identity, backend: Arc<Backend>, editor: Arc<AccountEditor>, audit: AuditLog) -> Self {
+    /// Returns an admin with the command line's unrestricted permissions. The command line needs no role, because it
+    /// has direct access to the store.
+    pub fn new(
+        services: &IdentityServices,
+        registry: Registry,
+        monitor: Monitor,
+        grants: Arc<dyn Grants>,
+        deletion: AccountDeletion,
+    ) -> Self {
+        Self {
+            identity: Arc::new(Identity::unrestricted(ActorKind::CommandLine, None)),
+            attempt: Arc::default(),
+            has_own_assertion: false,
+            confirmed_changes: Arc::default(),
+            trial: None,
+            exceeds_help_desk: Arc::default(),
+            backend: services.backend.clone(),
+            editor: services.editor.clone(),
+            policy: services.policy.clone(),
+            sessions: services.sessions.clone(),
+            verifier: services.verifier.clone(),
+            factors: services.factors.clone(),
+            repository: services.repository.clone(),
+            people: services.people.clone(),
+            activity: services.activity.clone(),
+            audit_log: services.audit.clone(),
+            emails: services.emails.clone(),
+            registry,
+            monitor,
+            grants,
+            key_owners: deletion.api_keys.clone(),
+            deletion,
+        }
+    }
+
+    /// Returns the handle for a new request by another admin, whom the caller has authenticated.
+    #[must_use]
+    pub fn acting_as(&self, identity: Identity) -> Self {
         Self {
             identity: Arc::new(identity),
             attempt: Arc::default(),
@@ -81,10 +140,28 @@ impl Admin {
             confirmed_changes: Arc::default(),
             trial: None,
             exceeds_help_desk: Arc::default(),
-            backend,
-            editor,
-            audit,
+            ..self.clone()
         }
+    }
+
+    /// Returns the handle for the command line. `user` is the name of the Unix user who runs the command, and appears
+    /// in the audit log.
+    #[must_use]
+    pub fn for_command(&self, user: &str) -> Self {
+        self.acting_as(Identity::unrestricted(ActorKind::CommandLine, Some(user.to_owned())))
+    }
+
+    /// Returns what the audit log records about the request if the admin is refused.
+    pub fn attempt_mut(&mut self) -> &mut Attempt {
+        Arc::make_mut(&mut self.attempt)
+    }
+
+    /// Records that the admin has verified `factor` for this particular request, on a page that described the change.
+    /// The verification counts only if `factor` is the same console passkey that the session used to open the console.
+    /// If the page described a trial, `changes` has its digests, and no other change is committed.
+    pub fn note_assertion(&mut self, factor: FactorId, changes: &[String]) {
+        self.confirmed_changes = changes.into();
+        self.has_own_assertion = self.identity.key == Some(factor);
     }
 
     pub fn actor(&self) -> &Actor {
@@ -200,7 +277,10 @@ impl Admin {
     /// Runs `change` in a transaction on behalf of this admin. If the change needs [a passkey
     /// verification](Self::require_assertion_if_needed) that the admin has not given yet, nothing is committed and the
     /// admin is asked for a step-up. So they are if the change is not the one that they saw when they gave it.
-    pub fn transact<T>(&self, change: impl TransactionBody<T, AdminError>) -> impl Future<Output = Result<T>> {
+    pub fn transact<T, E: From<AdminRefusal> + From<InternalError>>(
+        &self,
+        change: impl TransactionBody<T, E>,
+    ) -> impl Future<Output = Result<T, E>> {
         watch_staged(self.backend.begin().run_if(change, || Ok(self.may_commit(take_staged())?)))
     }
 
@@ -242,7 +322,7 @@ impl Admin {
     /// `missing` names what the admin would have needed, such as a scope.
     pub(crate) fn refuse(&self, refusal: AdminRefusal, missing: &str) -> AdminRefusal {
         let event = self.event(Action::AdminRefused).detail(missing);
-        self.audit.count_failure(AuditEvent { values: self.attempt.values(), ..event });
+        self.audit_log.count_failure(AuditEvent { values: self.attempt.values(), ..event });
         refusal
     }
 
@@ -282,12 +362,12 @@ impl Admin {
     /// Records an action of this admin in the audit log. This is for actions such as a backup, which have no commit
     /// that could include the event.
     pub async fn record(&self, action: Action, detail: &str) -> Result<(), InternalError> {
-        self.audit.record(self.event(action).detail(detail)).await
+        self.audit_log.record(self.event(action).detail(detail)).await
     }
 
     /// Creates an audit event with this admin as its actor.
     pub fn event(&self, action: Action) -> AuditEvent {
-        let event = self.audit.event(action, self.identity.actor.clone(), self.identity.network);
+        let event = self.audit_log.event(action, self.identity.actor.clone(), self.identity.network);
         AuditEvent { level: self.identity.key.map(|_| FactorLevel::Passkey.number()), ..event }
     }
 }

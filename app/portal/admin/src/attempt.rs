@@ -16,7 +16,7 @@ const OTHER_PARAMETERS: [&str; 8] = ["action", "application", "end_date", "group
 /// The method and the path of a request, and the parameters that identify its action and target. It is kept small
 /// enough to fit into one audit event.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Attempt(Vec<AuditValue>);
+pub struct Attempt(Vec<AuditValue>);
 
 impl Attempt {
     /// Records a request's method and path. For a safe method such as `GET`, also records the query parameters that

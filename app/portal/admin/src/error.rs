@@ -2,23 +2,19 @@
 
 use std::str::FromStr;
 
-use postern_applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
 use postern_core::engine::{ProductRefusal, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
-use postern_core::rules::limits::MAX_APPS;
 use postern_identity::i18n::time::day_and_time;
 use postern_identity::import::{FileProblem, invalid, non_blank};
-use postern_web::api::problem_kind::{
-    ADDRESS_TAKEN, BAD_SETTING, Kind, SECOND_FACTOR_NEEDED, STORE_UNAVAILABLE, TOO_MANY_REFUSALS,
-};
+use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING, Kind, STORE_UNAVAILABLE};
 use postern_web::api::{InternalErrorKind, Problem, ToProblem};
 use postern_web::ui::FlashRefusal;
 use serde::{Deserialize, Serialize};
 
 use crate::field::Field;
+use crate::groups::MAX_GROUPS;
 use crate::import_report::{FileProblems, MAX_PROBLEMS, first_entries};
-use crate::limits::{MAX_APPLICATIONS, MAX_GROUPS};
 use crate::problems;
 
 /// The error of every use case for admins.
@@ -66,16 +62,6 @@ pub enum AdminRefusal {
     /// have a different result.
     ChangedSincePreview,
 
-    // Authentication
-    /// The account has a role, but no usable console passkey.
-    KeyNotConfirmed,
-    /// The admin token is malformed, unknown or expired, or its owner has lost their role or the console passkey with
-    /// which it was created.
-    InvalidToken,
-    TooManyInvalidTokens {
-        until: Timestamp,
-    },
-
     // Accounts
     /// None of the account's passkeys has the approval code that the admin entered.
     UnknownApprovalCode,
@@ -95,11 +81,6 @@ pub enum AdminRefusal {
         until: Timestamp,
     },
 
-    // Admin tokens
-    NoAdminToken,
-    /// The account has the maximum number of admin tokens.
-    TooManyAdminTokens,
-
     // MFA API keys
     NoApiKey,
     /// The key was disabled or replaced. That is permanent, unlike a suspension.
@@ -117,100 +98,17 @@ pub enum AdminRefusal {
     TooManyApiKeys,
     EmailPermission(EmailPermissionError),
 
-    // Applications
-    /// The admin chose administrators for a new application, but the application has no recipe (setup instructions for
-    /// a known product) that says what its admin role is called.
-    NoAdminRole,
-    NoApplication,
-    /// The application is defined in a configuration file.
-    ApplicationReadOnly,
-    ApplicationNameTaken,
-    TooManyApplications,
-    InvalidApplication(InvalidField),
-    InvalidIcon(InvalidIcon),
-    /// The field `who` lists this email address, but no account has it.
-    UnknownAddress(String),
-    InvalidHost {
-        host: String,
-        problem: HostProblem,
-    },
-    /// Another application, called `name`, already has this range of RADIUS clients.
-    RadiusClientTaken {
-        client: String,
-        name: String,
-    },
-    /// Forward auth needs a portal with HTTPS, because browsers would not send the gate cookie otherwise.
-    ForwardAuthNeedsHttps,
-    /// The application has no secret, because it is a public client or is behind a proxy.
-    NoSecret,
-    /// The application still has a previous secret, and can have at most two secrets at a time.
-    PreviousSecretExists,
-    NoPreviousSecret,
-    /// The application has changed since the form was shown.
-    ApplicationChanged,
-
-    // The audit log
-    /// The integrity check of the audit log has found the listed problems.
-    AuditLogModified(Vec<String>),
-
-    // The directory
-    /// `ldap.url` is not set.
-    NoDirectory,
-    /// Another directory run is in progress.
-    DirectoryBusy,
-    /// The account is not linked to a directory entry.
-    NotLinked,
-
     // Email
     /// The recipient's mailbox has reached its limit of invitations and reminders.
     TooManyEmails {
         until: Timestamp,
     },
-    TooManyTestEmails {
-        until: Timestamp,
-    },
-    /// The mail server did not accept a test email. `reply` is its reply, or why there was none.
-    TestEmailFailed {
-        reply: String,
-    },
-    /// The person has been invited, but has never signed in.
-    NeverSignedIn,
-    /// There is no need for a reminder, because the person already has the factor that it would ask for.
-    NoReminderNeeded,
-    /// The portal holds its emails, so a reminder would reach nobody.
-    EmailsHeld,
-    /// The person has not added a required second factor in time, and cannot sign in to add one.
-    EnrolmentMissed,
 
     // Groups
-    /// The group to change does not exist.
-    NoGroup(GroupName),
-    UnknownGroupId,
     GroupNameTaken(GroupName),
-    /// The group cannot be deleted, because the listed applications use it. The list may be incomplete.
-    GroupInUse(Vec<String>),
-    /// A configuration file refers to the group by this name.
-    GroupInFile(GroupName),
     TooManyGroups,
-    /// The account's membership of this group comes from the directory.
-    GroupFromDirectory(GroupName),
     /// The account has the maximum number of groups.
     TooManyMemberships,
-    /// The admin chose an action on several people that needs a group, but chose no group.
-    NoGroupChosen,
-
-    // Hardware tokens
-    NoHardwareToken,
-    /// The hardware token is already assigned to somebody.
-    HardwareTokenAssigned,
-    /// The admin tried to take a hardware token back from an account to which it is not assigned.
-    NotAssignee,
-    /// The admin submitted a form without choosing the person to whom it applies.
-    NobodyChosen,
-    /// The account has the maximum number of hardware tokens.
-    TooManyHardwareTokens,
-    /// The account has as many factors of the token's kind as it can use, so its owner could not confirm the token.
-    NoRoomForToken,
 
     // Invitations
     NoInvitation,
@@ -247,20 +145,17 @@ impl AdminRefusal {
         }
     }
 
-    /// Returns the details of an `InvalidFile`, `Interrupted` or `AuditLogModified` refusal, one per line. Other
-    /// refusals have none.
+    /// Returns the details of an `InvalidFile` or `Interrupted` refusal, one per line. Other refusals have none.
     pub fn details(&self) -> Vec<String> {
         match self {
             Self::InvalidFile(problems) => problems.lines(),
             Self::Interrupted(interruption) => interruption.lines(),
-            Self::AuditLogModified(problems) => problems.clone(),
             _ => Vec::new(),
         }
     }
 
     /// Returns the API's problem type and the message for this refusal. Some `Shared` refusals have no message written
     /// for admins, and those are returned as `Err`.
-    #[expect(clippy::too_many_lines, reason = "one arm for each refusal")]
     fn describe(&self) -> Result<(&'static Kind, String), &Refusal> {
         Ok(match self {
             Self::Forbidden => (problems::FORBIDDEN, t!("admin-refusal-forbidden")),
@@ -276,9 +171,7 @@ impl AdminRefusal {
             Self::InvalidEndDate(text) if text.is_empty() => (BAD_SETTING, t!("admin-refusal-end-date", "missing")),
             Self::InvalidEndDate(text) => (BAD_SETTING, t!("admin-refusal-end-date", value = text.as_str())),
             Self::EndDateInPast => (BAD_SETTING, t!("admin-refusal-end-date", "in-past")),
-            Self::UnknownGroup { field, name } => {
-                (BAD_SETTING, invalid_because(field.name(), &t!("admin-refusal-no-group", name = name.as_str())))
-            }
+            Self::UnknownGroup { field, name } => (BAD_SETTING, invalid_because(field.name(), &no_group(name))),
             Self::InvalidFile(_) => (BAD_SETTING, t!("admin-refusal-invalid-file")),
             Self::Interrupted(interruption) => {
                 let cause = interruption.refusal.as_ref().and_then(|refusal| refusal.describe().ok());
@@ -298,10 +191,6 @@ impl AdminRefusal {
             Self::Shared(Refusal::AccountDisabled) => (problems::TARGET_DISABLED, t!("admin-reason-disabled")),
             Self::Shared(other) => return Err(other),
 
-            Self::KeyNotConfirmed => (problems::KEY_NOT_CONFIRMED, t!("admin-refusal-key-not-confirmed")),
-            Self::InvalidToken => (problems::INVALID_TOKEN, t!("admin-refusal-invalid-token")),
-            Self::TooManyInvalidTokens { .. } => (TOO_MANY_REFUSALS, TOO_MANY_REFUSALS.meaning.to_owned()),
-
             Self::UnknownApprovalCode => (BAD_SETTING, t!("admin-refusal-unknown-approval-code")),
             Self::OwnEndDate => (problems::OWN_ACCOUNT, t!("admin-refusal-end-date", "own")),
             Self::EndDatePassed => (problems::END_DATE_PASSED, t!("admin-refusal-end-date", "passed")),
@@ -312,9 +201,6 @@ impl AdminRefusal {
             Self::TooManyUnlocks { until } => {
                 (problems::TOO_MANY_UNLOCKS, t!("admin-refusal-too-many-unlocks", time = day_and_time(*until)))
             }
-
-            Self::NoAdminToken => (problems::NO_ADMIN_TOKEN, t!("admin-refusal-no-admin-token")),
-            Self::TooManyAdminTokens => (problems::TOO_MANY_ADMIN_TOKENS, t!("admin-refusal-too-many")),
 
             Self::NoApiKey => (problems::UNKNOWN_API_KEY, t!("admin-refusal-no-api-key")),
             Self::ApiKeyEnded => (problems::API_KEY_ENDED, t!("admin-refusal-api-key-ended")),
@@ -330,83 +216,14 @@ impl AdminRefusal {
                 (BAD_SETTING, t!("admin-refusal-daily-limit", max = EmailPermission::MAX_PER_DAY))
             }
 
-            Self::NoAdminRole => (BAD_SETTING, invalid_because("admin", &t!("admin-refusal-no-admin-role"))),
-            Self::NoApplication => (problems::NO_APPLICATION, t!("admin-refusal-no-application")),
-            Self::ApplicationReadOnly => (problems::APPLICATION_READ_ONLY, t!("admin-application-read-only")),
-            Self::ApplicationNameTaken => (problems::APPLICATION_NAME_TAKEN, t!("admin-refusal-application-name")),
-            Self::TooManyApplications => {
-                (problems::TOO_MANY_APPLICATIONS, t!("admin-refusal-too-many-applications", count = MAX_APPLICATIONS))
-            }
-            Self::InvalidApplication(field) => (BAD_SETTING, invalid_because(field.name(), &field.expectation())),
-            Self::InvalidIcon(InvalidIcon::Format) => (BAD_SETTING, t!("admin-refusal-icon-format")),
-            Self::InvalidIcon(InvalidIcon::FileSize) => {
-                (BAD_SETTING, t!("admin-refusal-icon-file-size", size = IconImage::MAX_KIB))
-            }
-            Self::InvalidIcon(InvalidIcon::Dimensions) => {
-                (BAD_SETTING, t!("admin-refusal-icon-dimensions", pixels = IconImage::MAX_PIXELS))
-            }
-            Self::UnknownAddress(address) => {
-                let reason = t!("admin-refusal-unknown-address", address = address);
-                (BAD_SETTING, invalid_because("who", &reason))
-            }
-            Self::InvalidHost { host, problem } => (BAD_SETTING, invalid_because("hosts", &problem.describe(host))),
-            Self::RadiusClientTaken { client, name } => {
-                let reason = t!("application-radius-client-taken", client = client, name = name);
-                (BAD_SETTING, invalid_because("radius_clients", &reason))
-            }
-            Self::ForwardAuthNeedsHttps => (problems::HTTPS_REQUIRED, t!("admin-refusal-gate-needs-https")),
-            Self::NoSecret => (problems::NO_SECRET, t!("admin-refusal-no-secret")),
-            Self::PreviousSecretExists => (problems::PREVIOUS_SECRET_EXISTS, t!("admin-refusal-previous-secret")),
-            Self::NoPreviousSecret => (problems::NO_PREVIOUS_SECRET, t!("admin-refusal-no-previous-secret")),
-            Self::ApplicationChanged => (problems::APPLICATION_CHANGED, t!("admin-refusal-application-changed")),
-
-            Self::AuditLogModified(_) => (problems::AUDIT_LOG_MODIFIED, t!("admin-refusal-audit-log")),
-
-            Self::NoDirectory => (problems::NO_DIRECTORY, t!("admin-refusal-no-directory")),
-            Self::DirectoryBusy => (problems::DIRECTORY_BUSY, t!("admin-refusal-directory-busy")),
-            Self::NotLinked => (problems::NOT_LINKED, t!("admin-refusal-not-linked")),
-
             Self::TooManyEmails { until } => {
                 (problems::TOO_MANY_EMAILS, t!("admin-refusal-too-many-emails", time = day_and_time(*until)))
             }
-            Self::TooManyTestEmails { until } => {
-                (problems::TOO_MANY_TEST_EMAILS, t!("admin-refusal-too-many-test-emails", time = day_and_time(*until)))
-            }
-            Self::TestEmailFailed { reply } => {
-                (problems::TEST_EMAIL_FAILED, t!("admin-refusal-test-email-failed", reply = reply))
-            }
-            Self::NeverSignedIn => (problems::NEVER_SIGNED_IN, t!("admin-refusal-never-signed-in")),
-            Self::NoReminderNeeded => (problems::NO_REMINDER_NEEDED, t!("admin-refusal-no-reminder-needed")),
-            Self::EmailsHeld => (BAD_SETTING, t!("admin-refusal-emails-held")),
-            Self::EnrolmentMissed => (SECOND_FACTOR_NEEDED, t!("admin-refusal-enrolment-missed")),
-
-            Self::NoGroup(name) => (problems::NO_GROUP, t!("admin-refusal-no-group", name = name.as_str())),
-            Self::UnknownGroupId => (problems::NO_GROUP, t!("admin-refusal-group-deleted")),
             Self::GroupNameTaken(name) => {
                 (problems::GROUP_NAME_TAKEN, t!("admin-refusal-group-name", name = name.as_str()))
             }
-            Self::GroupInUse(applications) => {
-                (problems::GROUP_IN_USE, t!("admin-refusal-group-in-use", applications = applications.join(", ")))
-            }
-            Self::GroupInFile(name) => {
-                (problems::GROUP_IN_FILE, t!("admin-refusal-group-in-file", name = name.as_str()))
-            }
             Self::TooManyGroups => (problems::TOO_MANY_GROUPS, t!("admin-refusal-too-many-groups", count = MAX_GROUPS)),
-            Self::GroupFromDirectory(name) => {
-                (problems::GROUP_FROM_DIRECTORY, t!("admin-refusal-group-from-directory", name = name.as_str()))
-            }
             Self::TooManyMemberships => (problems::TOO_MANY_MEMBERSHIPS, t!("admin-refusal-too-many")),
-            Self::NoGroupChosen => (BAD_SETTING, t!("admin-refusal-no-group-chosen")),
-
-            Self::NoHardwareToken => (problems::NO_HARDWARE_TOKEN, t!("admin-refusal-no-hardware-token")),
-            Self::HardwareTokenAssigned => (problems::HARDWARE_TOKEN_ASSIGNED, t!("admin-refusal-token-assigned")),
-            Self::NotAssignee => (problems::NOT_THE_ASSIGNEE, t!("admin-refusal-not-token-assignee")),
-            Self::NobodyChosen => (BAD_SETTING, t!("admin-refusal-choose-person")),
-            Self::TooManyHardwareTokens => (problems::TOO_MANY_HARDWARE_TOKENS, t!("admin-refusal-too-many")),
-            Self::NoRoomForToken => {
-                (problems::TOO_MANY_HARDWARE_TOKENS, t!("admin-refusal-no-room-for-token", count = MAX_APPS))
-            }
-
             Self::NoInvitation => (problems::NO_INVITATION, t!("admin-refusal-no-invitation")),
             Self::AdministratorsInvitation => {
                 (problems::ADMINISTRATORS_INVITATION, t!("admin-refusal-administrators-invitation"))
@@ -469,10 +286,7 @@ impl ToProblem for AdminRefusal {
         };
 
         match self {
-            Self::TooManyInvalidTokens { until }
-            | Self::TooManyUnlocks { until }
-            | Self::TooManyEmails { until }
-            | Self::TooManyTestEmails { until } => problem.retry_at(*until),
+            Self::TooManyUnlocks { until } | Self::TooManyEmails { until } => problem.retry_at(*until),
             Self::Interrupted(it) if it.refusal.is_none() => problem.retry_after(InternalErrorKind::RETRY_AFTER),
             _ => problem,
         }
@@ -490,23 +304,15 @@ impl FlashRefusal for AdminRefusal {
         let name = match self {
             Self::Invalid(Field::DisplayName)
             | Self::NameFromDirectory
-            | Self::ApplicationNameTaken
             | Self::InvalidGroup(_)
             | Self::GroupNameTaken(_)
-            | Self::GroupInFile(_)
             | Self::EmailPermission(EmailPermissionError::Name) => "name",
             Self::Invalid(field) => field.name(),
-            Self::InvalidApplication(InvalidField::LevelFrom) => "date",
-            Self::InvalidApplication(InvalidField::RecipeUrl) => "url",
-            Self::InvalidApplication(field) => field.name(),
-            Self::InvalidHost { .. } => "hosts",
-            Self::RadiusClientTaken { .. } => "radius_clients",
             Self::InvalidEndDate(_) | Self::EndDateInPast => "end_date",
             Self::UnknownApprovalCode => "approval_code",
             Self::EmailPermission(EmailPermissionError::PerDay) => "per_day",
             Self::UserNameTaken => "username",
             Self::OutsideAddress | Self::InvalidFile(_) => "address",
-            Self::NoHardwareToken | Self::HardwareTokenAssigned => "serial",
             _ => return Vec::new(),
         };
         vec![name.to_owned()]
@@ -543,6 +349,12 @@ pub(crate) fn read_optional<T>(
     non_blank(text).map(|text| read(text).ok_or(AdminRefusal::Invalid(field))).transpose()
 }
 
-fn invalid_because(field: &str, reason: &str) -> String {
+/// Says that a field is invalid, and why.
+pub fn invalid_because(field: &str, reason: &str) -> String {
     format!("{} {reason}", invalid(field))
+}
+
+/// Says that there is no group of this name.
+pub fn no_group(name: &GroupName) -> String {
+    t!("admin-refusal-no-group", name = name.as_str())
 }

@@ -8,8 +8,10 @@ use postern_core::model::{Group, GroupId, GroupName};
 use postern_identity::audit::Action;
 
 use crate::error::{AdminRefusal, Result};
-use crate::limits::MAX_GROUPS;
-use crate::targets::Targets;
+
+/// The maximum number of groups. Every instance keeps all of them in memory.
+pub const MAX_GROUPS: usize = 5_000;
+use crate::admin::Admin;
 
 /// The groups that an account will have once a pending transaction is committed.
 pub struct StagedGroups {
@@ -21,10 +23,10 @@ pub struct StagedGroups {
     pub all: Arc<Groups>,
 }
 
-impl Targets {
+impl Admin {
     /// Looks up the groups with these names. Any that do not exist yet are created in the transaction.
     pub async fn stage_groups(&self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
-        let all = Arc::clone(self.shared.registry.read(tx).await?.groups());
+        let all = Arc::clone(self.registry.read(tx).await?.groups());
         let mut staged = StagedGroups { ids: Vec::new(), created: Vec::new(), all };
 
         for name in names {
@@ -33,7 +35,7 @@ impl Targets {
                 continue;
             }
 
-            let group = Group { id: self.shared.backend.entropy.id(), name: name.clone(), description: None };
+            let group = Group { id: self.backend.entropy.id(), name: name.clone(), description: None };
             self.stage_new_group(tx, &staged.all, &group)?;
             staged.ids.push(group.id);
             staged.created.push(name.clone());
@@ -52,9 +54,9 @@ impl Targets {
         if others.count() >= MAX_GROUPS {
             return Err(AdminRefusal::TooManyGroups.into());
         }
-        self.shared.registry.put_group(tx, group)?;
-        let event = self.admin.event(Action::GroupCreated).detail(&group.name);
-        Ok(self.shared.audit.stage(tx, event.change("description", None, group.description.as_deref()))?)
+        self.registry.put_group(tx, group)?;
+        let event = self.event(Action::GroupCreated).detail(&group.name);
+        Ok(self.audit_log.stage(tx, event.change("description", None, group.description.as_deref()))?)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Administers the portal: its accounts, invitations, MFA API keys and audit log. The command line calls these use
 //! cases, and so do the console and the admin API, which reach them through `postern-management`.
 //!
-//! Each area is a module with its service. Services come from an [`Administration`], which is bound to one [`Admin`].
+//! Each area is a module with its service. Services come from an [`Admin`], which is the only handle that they hold.
 //!
 //! All use cases fail with an [`AdminError`]. An unavailable store is one, which the `# Errors` sections do not repeat.
 //!
@@ -10,7 +10,7 @@
 //! | module | service | contents |
 //! |---|---|---|
 //! | `accounts` | [`AccountService`] | changes to accounts |
-//! | `actions` | [`Administration::apply`] | taking an [`AccountAction`] |
+//! | `actions` | [`Admin::apply`] | taking an [`AccountAction`] |
 //! | `api_keys` | [`ApiKeyService`] | the keys of the MFA API |
 //! | `audit` | [`AuditService`] | the audit log |
 //! | `diagnosis` | [`DiagnosisService`] | diagnosing sign-ins |
@@ -32,7 +32,6 @@ mod account_action;
 mod accounts;
 mod actions;
 pub mod admin;
-mod administration;
 pub mod api;
 mod api_keys;
 mod attempt;
@@ -47,7 +46,6 @@ pub mod groups;
 pub mod import_report;
 mod inspection;
 mod invitations;
-pub mod limits;
 pub mod privileges;
 pub mod problems;
 pub mod spreadsheet;
@@ -60,8 +58,8 @@ pub use account_action::AccountAction;
 pub use accounts::{AccountService, IssuedRecoveryLink, require_other_administrator};
 pub use actions::{AccountOperation, ActionOutcome};
 pub use admin::Admin;
-pub use administration::{Administration, Dependencies};
 pub use api_keys::{ApiKeyFilter, ApiKeyService, ApiKeyStatus, ApiKeyView};
+pub use attempt::Attempt;
 pub use audit::{AuditChoices, AuditEntry, AuditQuery, AuditService, ExportFormat, NamedApplication};
 pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Losses, Person, Reason, SignInMethod};
 pub use end_date::{parse_end_date, parse_end_date_or_never};

@@ -1,7 +1,6 @@
 //! The accounts that an admin acts on: finding them, and saving a change with its audit event.
 
 use std::fmt::Display;
-use std::sync::Arc;
 
 use postern_applications::{Catalog, Principal};
 use postern_core::assurance;
@@ -13,7 +12,6 @@ use postern_identity::email::AccountChange;
 use postern_identity::people::PeopleCursor;
 
 use super::admin::Admin;
-use super::administration::{Administration, Dependencies};
 use crate::account_action::AccountAction;
 use crate::error::{AdminRefusal, Result};
 use crate::field::Field;
@@ -36,30 +34,16 @@ impl From<AuditEvent> for Change {
     }
 }
 
-/// Finds the accounts that an admin refers to, and checks that the admin may change them before any change is saved.
-#[derive(Clone)]
-pub struct Targets {
-    pub(crate) admin: Admin,
-    pub(crate) shared: Arc<Dependencies>,
-}
-
-impl Administration {
-    /// Returns the helper that finds and saves accounts on behalf of this admin.
-    pub fn targets(&self) -> Targets {
-        Targets { admin: self.admin.clone(), shared: self.shared.clone() }
-    }
-}
-
-impl Targets {
+impl Admin {
     /// Decrypts the cursor of a list of people. An empty cursor counts as none, and a forged one is refused.
     pub fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
-        let open = |text: String| self.shared.people.open_cursor(&text).ok_or(AdminRefusal::Invalid(Field::Cursor));
+        let open = |text: String| self.people.open_cursor(&text).ok_or(AdminRefusal::Invalid(Field::Cursor));
         cursor.filter(|text| !text.is_empty()).map(open).transpose()
     }
 
     /// Converts an account into a `Principal`, the form in which access rules evaluate it.
     pub fn principal(&self, found: &FoundAccount, catalog: &Catalog) -> Result<Principal> {
-        let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.shared.backend.settings)?;
+        let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.backend.settings)?;
         Ok(principal.ok_or(AdminRefusal::NoAccount)?)
     }
 
@@ -69,11 +53,11 @@ impl Targets {
         let mut ids = Vec::new();
 
         if let Ok(address) = EmailAddress::parse_existing(&text) {
-            ids.extend(self.shared.people.with_address(&address).await?);
-            let current = self.shared.repository.find_by_address(&address, self.shared.backend.now()).await?;
+            ids.extend(self.people.with_address(&address).await?);
+            let current = self.repository.find_by_address(&address, self.backend.now()).await?;
             ids.extend(current.map(|found| found.id).filter(|id| !ids.contains(id)));
         } else if let Ok(name) = text.trim().parse() {
-            ids.extend(self.shared.repository.find_by_name(&name).await?);
+            ids.extend(self.repository.find_by_name(&name).await?);
         } else {
             ids.extend(text.trim().parse::<UserId>());
         }
@@ -88,7 +72,7 @@ impl Targets {
     /// Loads the account that `account` names. It checks no permission.
     pub async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
         let id = self.find_id(account).await?;
-        let found = self.shared.repository.load(id, self.shared.backend.now()).await?;
+        let found = self.repository.load(id, self.backend.now()).await?;
         let (user, _) = found.filter(|(user, _)| user.account.is_some()).ok_or(AdminRefusal::NoAccount)?;
         Ok(FoundAccount { id, user })
     }
@@ -96,24 +80,24 @@ impl Targets {
     /// Finds an account on which the admin may take this action.
     pub async fn find_for(&self, action: AccountAction, account: AccountRef<'_>) -> Result<FoundAccount> {
         let found = self.find_target(action.permission(), account).await?;
-        self.admin.check_own_account(action, found.id)?;
+        self.check_own_account(action, found.id)?;
         Ok(found)
     }
 
     /// Finds an account that the admin may change with this permission. An address matches only the account that has it
     /// now, so that a change meant for the new holder of `cfo@example.org` is never applied to the previous holder.
     pub async fn find_target(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
-        self.admin.require(permission)?;
+        self.require(permission)?;
         let found = match EmailAddress::parse_existing(&account.to_string()) {
             Ok(address) => self.find_by_current_address(&address).await?,
             Err(_) => self.find_account(account).await?,
         };
-        self.admin.check_target(&found.user)?;
+        self.check_target(&found.user)?;
         Ok(found)
     }
 
     async fn find_by_current_address(&self, address: &EmailAddress) -> Result<FoundAccount> {
-        if let Some(found) = self.shared.repository.find_by_address(address, self.shared.backend.now()).await? {
+        if let Some(found) = self.repository.find_by_address(address, self.backend.now()).await? {
             return Ok(found);
         }
         // No account has this address now, so work out which error to return. `find_id` fails with `NoAccount` if no
@@ -124,9 +108,9 @@ impl Targets {
 
     /// Like [`Self::find_for`], but also finds an account by a former address.
     pub(crate) async fn find_leaver(&self, action: AccountAction, account: AccountRef<'_>) -> Result<UserId> {
-        self.admin.require(action.permission())?;
+        self.require(action.permission())?;
         let id = self.find_id(account).await?;
-        self.admin.check_own_account(action, id)?;
+        self.check_own_account(action, id)?;
         Ok(id)
     }
 
@@ -135,17 +119,17 @@ impl Targets {
     ///
     /// If the admin still has to verify their passkey for this request, this asks for that step-up and counts nothing.
     pub async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
-        if self.admin.is_trial() {
+        if self.is_trial() {
             return Ok(());
         }
-        self.admin.require_assertion_if_needed()?;
-        self.shared.emails.count_invitation(to).await?.or_refuse(|until| AdminRefusal::TooManyEmails { until })?;
+        self.require_assertion_if_needed()?;
+        self.emails.count_invitation(to).await?.or_refuse(|until| AdminRefusal::TooManyEmails { until })?;
         Ok(())
     }
 
     /// Builds a `Change` that both writes an audit event and notifies the account's owner.
     pub fn notified_change(&self, change: AccountChange) -> Change {
-        let event = AuditEvent { detail: change.audit_detail(), ..self.admin.event(change.kind().into()) };
+        let event = AuditEvent { detail: change.audit_detail(), ..self.event(change.kind().into()) };
         Change { event, notification: Some(change) }
     }
 
@@ -155,38 +139,37 @@ impl Targets {
         id: UserId,
         change: impl Fn(&mut UserEdit<'_>) -> Result<Change> + Sync,
     ) -> Result<()> {
-        self.admin
-            .transact(async |tx| {
-                let mut edit = self.edit(tx, id).await?;
-                let change = change(&mut edit)?;
-                self.save(tx, edit, change).await?;
-                Ok(())
-            })
-            .await
+        self.transact(async |tx| {
+            let mut edit = self.edit(tx, id).await?;
+            let change = change(&mut edit)?;
+            self.save_change(tx, edit, change).await?;
+            Ok(())
+        })
+        .await
     }
 
     /// Begins a change to an account, after checking that the admin may change it. The commit fails if the admin loses
     /// their role in the meantime.
     pub async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
         let edit = self.edit_for_disabling(tx, id).await?;
-        self.admin.check_target(&edit.user)?;
+        self.check_target(&edit.user)?;
         Ok(edit)
     }
 
-    /// Begins a change like [`Self::edit`], but checks only that the admin [may disable](Admin::check_may_disable) the
+    /// Begins a change like [`Self::edit`], but checks only that the admin [may disable](Self::check_may_disable) the
     /// account. The check is weaker because an admin token may disable an account that has a role, but may not change
     /// it in any other way.
     pub(crate) async fn edit_for_disabling(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
-        self.admin.authorise_again(tx).await?;
-        let edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
-        self.admin.check_may_disable(&edit.user)?;
+        self.authorise_again(tx).await?;
+        let edit = self.editor.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
+        self.check_may_disable(&edit.user)?;
         Ok(edit)
     }
 
     /// Adds a changed account to the transaction, together with the change's audit event and any notification.
-    pub async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
+    pub async fn save_change(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
         record_change(&mut edit, change)?;
-        self.admin.save(tx, edit).await
+        self.save(tx, edit).await
     }
 }
 

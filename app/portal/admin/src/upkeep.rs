@@ -6,7 +6,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_applications::{Monitor, Registry};
 use postern_core::engine::{InternalError, Result};
 use postern_core::factor::{described_kind, totp};
 use postern_core::metrics;
@@ -14,15 +13,13 @@ use postern_core::model::{EmailAddress, FactorKind, FactorLevel, TimeBounds, Tim
 use postern_core::port::Lane;
 use postern_identity::Grants;
 use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
-use postern_identity::accounts::{
-    AccountEditor, AccountPolicy, ActivityLog, UserRepository, address_of, announce_expiries, last_written, tables,
-};
+use postern_identity::accounts::{ActivityLog, address_of, announce_expiries, last_written, tables};
 use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
-use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog, AuditSubject, merge_failures};
-use postern_identity::email::EmailQueue;
-use postern_identity::people::{LifecycleState, People, PersonRow};
-use postern_identity::{AccountDeletion, ApiKeys, Backend, DeletionReason, Suspension};
+use postern_identity::audit::{Action, Actor, AuditEvent, AuditSubject, merge_failures};
+use postern_identity::people::{LifecycleState, PersonRow};
+use postern_identity::{ApiKeys, DeletionReason, Suspension};
 
+use crate::admin::Admin;
 use crate::attempt::named_account;
 use crate::end_date::disable_if_ended;
 
@@ -35,18 +32,14 @@ const LEASE: Duration = Duration::from_secs(30);
 /// unused accounts.
 #[derive(Clone)]
 pub struct Upkeep {
-    pub backend: Arc<Backend>,
-    pub editor: Arc<AccountEditor>,
-    pub policy: Arc<AccountPolicy>,
-    pub emails: EmailQueue,
-    pub repository: UserRepository,
-    pub people: People,
-    pub audit: AuditLog,
-    pub api_keys: Arc<dyn ApiKeys>,
-    pub grants: Arc<dyn Grants>,
-    pub monitor: Monitor,
-    pub registry: Registry,
-    pub deletion: AccountDeletion,
+    pub admin: Admin,
+}
+
+impl Admin {
+    /// Returns the background work on accounts.
+    pub fn upkeep(&self) -> Upkeep {
+        Upkeep { admin: self.clone() }
+    }
 }
 
 impl Upkeep {
@@ -57,13 +50,13 @@ impl Upkeep {
     /// If this fails, nothing is lost, and the work is retried later.
     pub async fn catch_up(&self) -> Result<()> {
         self.record_failures().await?;
-        self.monitor.store_requests().await?;
+        self.admin.monitor.store_requests().await?;
         self.run_follow_ups().await
     }
 
     /// Waits until there may be a queued follow-up job to run.
     pub async fn wait_for_follow_up(&self) {
-        self.editor.wait_for_follow_up().await;
+        self.admin.editor.wait_for_follow_up().await;
     }
 
     /// Runs the follow-ups that are due.
@@ -73,10 +66,10 @@ impl Upkeep {
     pub async fn run_follow_ups(&self) -> Result<()> {
         let purpose = tables::follow_up();
         while let Some((follow_up, job)) =
-            self.backend.lease_job(Lane::FollowUp, &purpose, LEASE, self.backend.now()).await?
+            self.admin.backend.lease_job(Lane::FollowUp, &purpose, LEASE, self.admin.backend.now()).await?
         {
             self.follow_up(follow_up).await?;
-            self.backend.finish_job(job.id).await?;
+            self.admin.backend.finish_job(job.id).await?;
         }
         Ok(())
     }
@@ -85,9 +78,9 @@ impl Upkeep {
         let account = follow_up.account;
 
         self.follow_up_api_keys(account, &follow_up.api_keys).await?;
-        self.grants.follow_up(&follow_up).await?;
+        self.admin.grants.follow_up(&follow_up).await?;
         if follow_up.withdraws_invitations {
-            for recipient in self.people.with_link_from(account).await? {
+            for recipient in self.admin.people.with_link_from(account).await? {
                 self.revoke_if_withdrawn(recipient).await?;
                 self.end_enrolment_if_withdrawn(recipient).await?;
             }
@@ -111,19 +104,21 @@ impl Upkeep {
     }
 
     async fn suspend_api_keys(&self, id: UserId, reason: Suspension) -> Result<(), InternalError> {
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
                 let Some(user) = tx.get(&tables::user(id)).await? else { return tx.rollback_with(()) };
-                self.api_keys.suspend_keys(tx, id, &user, reason).await?;
+                self.admin.key_owners.suspend_keys(tx, id, &user, reason).await?;
                 Ok(())
             })
             .await
     }
 
     async fn suspend_orphaned_api_keys(&self, id: UserId, address: &EmailAddress) -> Result<(), InternalError> {
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
-                self.api_keys.suspend_orphaned_keys(tx, id, address).await?;
+                self.admin.key_owners.suspend_orphaned_keys(tx, id, address).await?;
                 Ok(())
             })
             .await
@@ -133,16 +128,18 @@ impl Upkeep {
     /// Such an invitation has already stopped working. This also removes the account's groups, and makes the revocation
     /// visible in lists and in the audit log.
     async fn revoke_if_withdrawn(&self, id: UserId) -> Result<()> {
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
-                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
-                if !end_withdrawn_invitation(&self.backend, tx, &mut edit).await? {
+                let Some(mut edit) = self.admin.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !end_withdrawn_invitation(&self.admin.backend, tx, &mut edit).await? {
                     return tx.rollback_with(());
                 }
 
-                let event = self.audit.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
+                let event =
+                    self.admin.audit_log.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
                 edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event });
-                self.editor.save(tx, edit).await?;
+                self.admin.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -151,17 +148,18 @@ impl Upkeep {
     /// Handles an invitation or recovery link that was withdrawn after somebody had already used it, by ending the
     /// access that they got from it. The withdrawal itself has already stopped them from adding a factor.
     async fn end_enrolment_if_withdrawn(&self, id: UserId) -> Result<()> {
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
-                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
-                if !end_withdrawn_enrolment(&self.backend, &self.audit, tx, &mut edit).await? {
+                let Some(mut edit) = self.admin.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !end_withdrawn_enrolment(&self.admin.backend, &self.admin.audit_log, tx, &mut edit).await? {
                     return tx.rollback_with(());
                 }
 
                 if edit.user.is_disabled() {
-                    self.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
+                    self.admin.key_owners.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
                 }
-                self.editor.save(tx, edit).await?;
+                self.admin.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -173,7 +171,7 @@ impl Upkeep {
     /// # Errors
     /// After an error, the failed attempts stay in memory for the next call.
     pub async fn record_failures(&self) -> Result<(), InternalError> {
-        let mut events = self.audit.take_failures();
+        let mut events = self.admin.audit_log.take_failures();
         let recorded = async {
             for event in events.iter_mut().filter(|event| event.action == Action::SignInFailed) {
                 event.subject = InternalError::skip_unreadable(self.subject_of(event).await)?;
@@ -186,10 +184,10 @@ impl Upkeep {
             for event in events.iter_mut().filter(|event| event.action == Action::AdminRefused) {
                 event.subject = InternalError::skip_unreadable(self.target_of(event).await)?;
             }
-            self.audit.record_all(merge_failures(events.clone())).await
+            self.admin.audit_log.record_all(merge_failures(events.clone())).await
         };
         let recorded = recorded.await;
-        recorded.inspect_err(|_| events.into_iter().for_each(|event| self.audit.count_failure(event)))
+        recorded.inspect_err(|_| events.into_iter().for_each(|event| self.admin.audit_log.count_failure(event)))
     }
 
     /// Writes the failures that this instance has counted, so that an admin who is about to read the audit log sees
@@ -201,15 +199,18 @@ impl Upkeep {
     /// Looks up the account that a failed attempt was for. The event itself has only the account's id or the address
     /// that was entered.
     async fn subject_of(&self, event: &AuditEvent) -> Result<Option<AuditSubject>, InternalError> {
-        let now = self.backend.now();
+        let now = self.admin.backend.now();
         Ok(match (&event.subject, &event.address) {
             (Some(subject), _) => {
-                let user = self.repository.load_or_default(subject.id, now).await?;
+                let user = self.admin.repository.load_or_default(subject.id, now).await?;
                 AuditSubject::new(subject.id, &user).or_else(|| Some(subject.clone()))
             }
-            (None, Some(address)) => {
-                self.repository.find_by_address(address, now).await?.and_then(|it| AuditSubject::new(it.id, &it.user))
-            }
+            (None, Some(address)) => self
+                .admin
+                .repository
+                .find_by_address(address, now)
+                .await?
+                .and_then(|it| AuditSubject::new(it.id, &it.user)),
             (None, None) => None,
         })
     }
@@ -217,7 +218,7 @@ impl Upkeep {
     /// For a wrong TOTP code, returns the kind that describes all of the account's factors that it could be from.
     async fn token_kind_of(&self, event: &AuditEvent) -> Result<Option<FactorKind>, InternalError> {
         let Some(id) = event.subject_id().filter(|_| event.factor == Some(totp::KIND)) else { return Ok(None) };
-        let user = self.repository.load_or_default(id, self.backend.now()).await?;
+        let user = self.admin.repository.load_or_default(id, self.admin.backend.now()).await?;
         let factors = user.factors.iter().filter(|factor| factor.kind == totp::KIND && factor.confirmed_at.is_some());
         let kinds = factors.map(|factor| described_kind(&user, factor));
         Ok(kinds.reduce(|kind, other| if kind == other { kind } else { totp::KIND }))
@@ -227,17 +228,17 @@ impl Upkeep {
     /// may have named it by address, user name or id.
     async fn target_of(&self, event: &AuditEvent) -> Result<Option<AuditSubject>, InternalError> {
         let Some(text) = named_account(&event.values) else { return Ok(None) };
-        let now = self.backend.now();
+        let now = self.admin.backend.now();
         let id = if let Ok(address) = text.parse::<EmailAddress>() {
-            self.repository.find_by_address(&address, now).await?.map(|found| found.id)
+            self.admin.repository.find_by_address(&address, now).await?.map(|found| found.id)
         } else if let Ok(name) = text.parse() {
-            self.repository.find_by_name(&name).await?
+            self.admin.repository.find_by_name(&name).await?
         } else {
             text.parse().ok()
         };
 
         let Some(id) = id else { return Ok(None) };
-        Ok(AuditSubject::new(id, &self.repository.load_or_default(id, now).await?))
+        Ok(AuditSubject::new(id, &self.admin.repository.load_or_default(id, now).await?))
     }
 
     /// Repairs accounts whose last email code has a time in the future, which happens if the server's clock was ahead.
@@ -246,7 +247,7 @@ impl Upkeep {
     /// Only accounts with OpenID Connect grants are repaired, because a token refresh cannot ask the person for a new
     /// code. If one account fails, the error is logged and the others are still processed.
     pub async fn correct_email_code_times(&self) -> Result<(), InternalError> {
-        for slot in self.backend.slots(tables::GRANT_INDEX).await? {
+        for slot in self.admin.backend.slots(tables::GRANT_INDEX).await? {
             if let Some(id) = tables::owner_of_slot(&slot) {
                 metrics::best_effort("correction of email code times", self.correct_email_code_time(id).await);
             }
@@ -255,14 +256,15 @@ impl Upkeep {
     }
 
     async fn correct_email_code_time(&self, id: UserId) -> Result<()> {
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
-                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
-                if !edit.user.correct_email_code_time(self.backend.time_bounds().latest) {
+                let Some(mut edit) = self.admin.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !edit.user.correct_email_code_time(self.admin.backend.time_bounds().latest) {
                     return tx.rollback_with(());
                 }
 
-                self.editor.save(tx, edit).await?;
+                self.admin.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -273,17 +275,17 @@ impl Upkeep {
     /// that is in use would otherwise keep its old entries for ever. If one log fails, the error is logged and the
     /// others are still processed.
     pub async fn erase_expired_activity(&self) -> Result<(), InternalError> {
-        let activity = ActivityLog::new(Arc::clone(&self.backend));
+        let activity = ActivityLog::new(Arc::clone(&self.admin.backend));
 
-        for slot in self.backend.slots(tables::USER).await? {
+        for slot in self.admin.backend.slots(tables::USER).await? {
             if let Some(id) = tables::owner_of_slot(&slot) {
                 metrics::best_effort("erasure of old activity", activity.erase_expired(id).await);
             }
         }
 
-        let ids: Vec<String> = self.registry.current().await?.applications().map(|it| it.id.clone()).collect();
+        let ids: Vec<String> = self.admin.registry.current().await?.applications().map(|it| it.id.clone()).collect();
         for id in ids {
-            metrics::best_effort("erasure of old activity", self.monitor.erase_expired_refusals(&id).await);
+            metrics::best_effort("erasure of old activity", self.admin.monitor.erase_expired_refusals(&id).await);
         }
         Ok(())
     }
@@ -296,12 +298,12 @@ impl Upkeep {
     /// After an error, the next call starts again from the beginning.
     pub async fn phase_in_second_factor(&self) -> Result<()> {
         let key = tables::second_factor_required_since();
-        let TimeBounds { now, latest, .. } = self.backend.time_bounds();
-        let since = self.backend.get(&key).await?;
+        let TimeBounds { now, latest, .. } = self.admin.backend.time_bounds();
+        let since = self.admin.backend.get(&key).await?;
 
-        if !self.backend.settings.require_second_factor {
+        if !self.admin.backend.settings.require_second_factor {
             if since.is_some() {
-                self.backend.remove(&key).await?;
+                self.admin.backend.remove(&key).await?;
             }
             return Ok(());
         }
@@ -317,30 +319,34 @@ impl Upkeep {
                 ids.push(id);
             }
         };
-        self.people.for_each(select).await?;
+        self.admin.people.for_each(select).await?;
 
         for id in ids {
             self.open_window_for_second_factor(id).await?;
         }
-        Ok(self.backend.put(&key, &now, None).await?)
+        Ok(self.admin.backend.put(&key, &now, None).await?)
     }
 
     /// Opens one account's window for adding a second factor. An unreadable account is skipped, because its error would
     /// otherwise make every run of `phase_in_second_factor` start again.
     async fn open_window_for_second_factor(&self, id: UserId) -> Result<()> {
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
-                let found = InternalError::skip_unreadable(self.editor.edit(tx, id).await)?;
-                let Some(mut edit) = found.filter(|edit| self.policy.lacks_second_factor(&edit.user)) else {
+                let found = InternalError::skip_unreadable(self.admin.editor.edit(tx, id).await)?;
+                let Some(mut edit) = found.filter(|edit| self.admin.policy.lacks_second_factor(&edit.user)) else {
                     return tx.rollback_with(());
                 };
                 let Some(account) = &mut edit.user.account else { return tx.rollback_with(()) };
                 account.second_factor_required_at = Some(tx.now);
 
-                let event =
-                    self.audit.event(Action::EnrolmentWindowOpened, Actor::SYSTEM, None).detail("second factor only");
+                let event = self
+                    .admin
+                    .audit_log
+                    .event(Action::EnrolmentWindowOpened, Actor::SYSTEM, None)
+                    .detail("second factor only");
                 edit.effects.audit.push(event.about(id, &edit.user));
-                self.editor.save(tx, edit).await?;
+                self.admin.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -349,8 +355,8 @@ impl Upkeep {
     /// Emails the owners of app passwords and admin tokens that are in use and will expire soon. Each expiry is
     /// announced once. A failure for one account is only logged.
     pub async fn announce_expiries(&self) -> Result<(), InternalError> {
-        for id in self.people.with_expiring_credentials(self.backend.now()).await? {
-            metrics::best_effort("expiry notice", announce_expiries(&self.backend, &self.emails, id).await);
+        for id in self.admin.people.with_expiring_credentials(self.admin.backend.now()).await? {
+            metrics::best_effort("expiry notice", announce_expiries(&self.admin.backend, &self.admin.emails, id).await);
         }
         Ok(())
     }
@@ -360,22 +366,23 @@ impl Upkeep {
     ///
     /// If one account fails, the error is logged and the others are still processed.
     pub async fn disable_ended_accounts(&self) -> Result<(), InternalError> {
-        let now = self.backend.time_bounds().for_end_dates();
-        for id in self.people.ended_by(now).await? {
+        let now = self.admin.backend.time_bounds().for_end_dates();
+        for id in self.admin.people.ended_by(now).await? {
             metrics::best_effort("end dates", self.disable_ended_account(id, now).await);
         }
         Ok(())
     }
 
     async fn disable_ended_account(&self, id: UserId, time: Timestamp) -> Result<()> {
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
-                let Some(mut edit) = self.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
-                if !disable_if_ended(tx, &mut edit, time, &*self.api_keys, &self.audit).await? {
+                let Some(mut edit) = self.admin.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
+                if !disable_if_ended(tx, &mut edit, time, &*self.admin.key_owners, &self.admin.audit_log).await? {
                     return tx.rollback_with(());
                 }
 
-                self.editor.save(tx, edit).await?;
+                self.admin.editor.save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -388,19 +395,19 @@ impl Upkeep {
     /// immediately. A failure for one account is only logged.
     pub async fn delete_unused_accounts(&self) -> Result<(), InternalError> {
         let key = tables::deleting_unused_since();
-        let TimeBounds { earliest, latest, .. } = self.backend.time_bounds();
-        let began = self.backend.get(&key).await?;
+        let TimeBounds { earliest, latest, .. } = self.admin.backend.time_bounds();
+        let began = self.admin.backend.get(&key).await?;
 
-        let since = match (self.backend.settings.delete_unused_after, began) {
+        let since = match (self.admin.backend.settings.delete_unused_after, began) {
             (Some(period), Some(began)) if began + period <= earliest => earliest - period,
             (Some(_), _) if began.is_none_or(|began| began > latest) => {
-                return self.backend.put(&key, &latest, None).await;
+                return self.admin.backend.put(&key, &latest, None).await;
             }
-            (None, Some(_)) => return self.backend.remove(&key).await,
+            (None, Some(_)) => return self.admin.backend.remove(&key).await,
             _ => return Ok(()),
         };
 
-        for id in self.people.absent_since(since).await? {
+        for id in self.admin.people.absent_since(since).await? {
             metrics::best_effort("deletion of an unused account", self.delete_if_unused(id, since).await);
         }
         Ok(())
@@ -413,13 +420,14 @@ impl Upkeep {
                 && last_written(user) <= Some(since)
         };
 
-        self.backend
+        self.admin
+            .backend
             .transact(async |tx| {
-                let Some(edit) = self.editor.edit(tx, id).await?.filter(|edit| is_unused(&edit.user)) else {
+                let Some(edit) = self.admin.editor.edit(tx, id).await?.filter(|edit| is_unused(&edit.user)) else {
                     return tx.rollback_with(());
                 };
-                let event = self.audit.event(Action::AccountDeleted, Actor::SYSTEM, None).detail("unused");
-                self.deletion.stage(tx, edit, DeletionReason::Unused, event).await?;
+                let event = self.admin.audit_log.event(Action::AccountDeleted, Actor::SYSTEM, None).detail("unused");
+                self.admin.deletion.stage(tx, edit, DeletionReason::Unused, event).await?;
                 Ok(())
             })
             .await

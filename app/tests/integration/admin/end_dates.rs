@@ -239,7 +239,7 @@ async fn first_administrator_cannot_be_somebody_with_an_end_date() {
 
     let granted = app.portal.organisation.management.roles().grant_role(&ADA, Role::Administrator, None).await;
 
-    assert_eq!(granted.refusal(), AdminRefusal::LastAdministrator);
+    assert_eq!(granted.refusal(), AdminRefusal::LastAdministrator.into());
 }
 
 #[tokio::test]

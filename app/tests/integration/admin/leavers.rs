@@ -107,7 +107,7 @@ async fn former_address_finds_an_account_to_disable_it_but_never_to_grant_anythi
     app.visitor().await.sign_in(role_address).await;
     admin.accounts().set_address(&role_address, &ADA.parse().expect("an address")).await.done();
 
-    assert_eq!(admin.groups().add_member(&role_address, &group).await.refusal(), AdminRefusal::FormerAddress);
+    assert_eq!(admin.groups().add_member(&role_address, &group).await.refusal(), AdminRefusal::FormerAddress.into());
     assert_eq!(admin.accounts().issue_recovery_link(&role_address).await.refusal(), AdminRefusal::FormerAddress);
     assert_eq!(admin.inspection().account(&role_address).await.done().address.address, ADA);
     admin.accounts().disable(&role_address).await.done();

@@ -111,7 +111,7 @@ async fn history_of_an_account_is_complete_sealed_and_survives_its_deletion() {
     }
     app.advance(MINUTE);
     app.visitor().await.sign_in_with_totp(&phone).await;
-    app.portal.organisation.management.for_command("root").accounts().delete(&ADA).await.done();
+    app.portal.admin.for_command("root").accounts().delete(&ADA).await.done();
 
     let history = events(&app, &about("ada.byron")).await;
     assert_eq!(

@@ -114,7 +114,7 @@ async fn new_master_key_makes_a_job_due_once() {
 async fn first_sign_in_of_a_day_reloads_no_bucket() {
     let app = TestApp::open().await;
     app.account(ADA).await;
-    let people = counting_peer(&app).await.portal.upkeep.people.clone();
+    let people = counting_peer(&app).await.portal.upkeep.admin.people.clone();
     let first_day = app.now();
     assert_eq!(people.absent_since(first_day).await.expect("a store").len(), 1);
 
@@ -131,7 +131,7 @@ async fn first_sign_in_of_a_day_reloads_no_bucket() {
 async fn bucket_is_reloaded_after_its_log_has_overflowed() {
     let app = TestApp::open().await;
     app.account(ADA).await;
-    let people = counting_peer(&app).await.portal.upkeep.people.clone();
+    let people = counting_peer(&app).await.portal.upkeep.admin.people.clone();
     people.total().await.expect("a store");
 
     for hours in 1..=65 {
@@ -150,7 +150,7 @@ async fn end_dates_are_found_without_the_list() {
     for ends_at in [app.now() + MINUTE, app.now() + HOUR] {
         app.portal.admin.accounts().set_end_date(&ADA, Some(ends_at)).await.done();
     }
-    let people = counting_peer(&app).await.portal.upkeep.people.clone();
+    let people = counting_peer(&app).await.portal.upkeep.admin.people.clone();
 
     let before = app.store.calls();
     people.follow_changes().await.expect("a store");

@@ -215,7 +215,7 @@ async fn requiring_a_second_factor_opens_no_window_for_enrolled_invited_or_disab
 
     for address in [ADA, BOB, leaver] {
         let parsed = address.parse().expect("an address");
-        let found = app.portal.upkeep.repository.find_by_address(&parsed, app.now()).await.expect("a store");
+        let found = app.portal.upkeep.admin.repository.find_by_address(&parsed, app.now()).await.expect("a store");
         let user = found.expect("an account").user;
         assert!(user.is_enrolment_window_closed(app.now()), "{address}");
         assert_eq!(user.account.expect("an account").second_factor_required_at, None, "{address}");

@@ -1,8 +1,9 @@
 //! Hardware tokens: key files from `python-pskc`, and codes from `totp-lite`.
 
-use postern_admin::{AdminError, AdminRefusal};
+use postern_admin::AdminRefusal;
 use postern_core::engine::Result;
 use postern_core::model::{FactorId, Refusal, Role, Secret};
+use postern_management::ManagementRefusal;
 use postern_management::{TokenFilter, TokenImportReport};
 use postern_testing::otp;
 
@@ -28,7 +29,11 @@ fn totp_code(app: &TestApp, steps: u32) -> String {
     sha1_code(SEED, (app.now() + MINUTE * steps).unix_secs() / 60)
 }
 
-async fn import(app: &TestApp, file: &str, password: &str) -> Result<TokenImportReport, AdminError> {
+async fn import(
+    app: &TestApp,
+    file: &str,
+    password: &str,
+) -> Result<TokenImportReport, postern_management::ManagementError> {
     app.portal
         .organisation
         .management
@@ -216,7 +221,7 @@ async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
     import(&app, PLAIN, "").await.done();
     assert_eq!(
         app.portal.organisation.management.hardware_tokens().assign("TK9", Some(&ADA)).await.refusal(),
-        AdminRefusal::NoHardwareToken
+        ManagementRefusal::NoHardwareToken
     );
 
     app.portal.organisation.management.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
@@ -277,7 +282,7 @@ async fn deleted_token_can_be_imported_again_only_if_it_was_never_used() {
     import(&app, &file, "").await.done();
     admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     confirm(&ada, "TK1", "755224", "287082").await.done();
-    assert_eq!(admin.hardware_tokens().delete("TK1").await.refusal(), AdminRefusal::HardwareTokenAssigned);
+    assert_eq!(admin.hardware_tokens().delete("TK1").await.refusal(), ManagementRefusal::HardwareTokenAssigned);
     admin.hardware_tokens().take_back("TK1", &ADA).await.done();
     for serial in ["TK1", "TK2"] {
         admin.hardware_tokens().delete(serial).await.done();
@@ -286,7 +291,7 @@ async fn deleted_token_can_be_imported_again_only_if_it_was_never_used() {
 
     let report = import(&app, &file, "").await.done();
     assert_eq!((report.imported, report.skipped.len()), (1, 1));
-    assert_eq!(admin.hardware_tokens().get("TK1").await.refusal(), AdminRefusal::NoHardwareToken);
+    assert_eq!(admin.hardware_tokens().get("TK1").await.refusal(), ManagementRefusal::NoHardwareToken);
     assert_eq!(import(&app, &format!("TK3,{SEED},hotp"), "").await.done().imported, 0);
 }
 
@@ -334,5 +339,5 @@ async fn administrator_cannot_take_away_their_own_confirmed_token() {
     tokens.assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
 
-    assert_eq!(tokens.take_back("TK0002", &ADA).await.refusal(), AdminRefusal::OwnAccount);
+    assert_eq!(tokens.take_back("TK0002", &ADA).await.refusal(), AdminRefusal::OwnAccount.into());
 }

@@ -5,14 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
 use futures::TryStreamExt as _;
-use postern_admin::{AccountQuery, Result};
+use postern_admin::AccountQuery;
+use postern_admin::{Admin, AdminError};
 use postern_applications::{ApplicationFields, RecipeChoice};
 use postern_core::model::{GroupName, Secret};
-use postern_identity::Settings;
+use postern_management::Result;
 use postern_management::{
-    ApplicationAdmins, ApplicationCredentials, GroupFields, HardwareTokenView, Management, ReviewFormat,
+    ApplicationAdmins, ApplicationCredentials, GroupFields, HardwareTokenView, Management, ManagementError,
+    ManagementRefusal, ReviewFormat,
 };
 use postern_setup::{IssuedSetupLink, Setup};
+use postern_web::api::ToProblem as _;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
@@ -38,16 +41,15 @@ pub struct OrganisationServices {
     pub setup: Setup,
 }
 
-/// Executes one of the organisation's requests. `user` is the Unix user who sent it, whom the audit log records as the
-/// actor.
+/// Executes one of the organisation's requests on behalf of `admin`.
 pub async fn execute(
     services: &OrganisationServices,
-    settings: &Settings,
     request: Request,
-    user: &str,
+    admin: &Admin,
     replies: &Sender<Reply>,
 ) -> Result<Output, CommandError> {
-    let admin = &services.management.clone().map(|admin| admin.for_command(user));
+    let settings = &admin.backend.settings;
+    let admin = &services.management.for_admin(admin.clone());
     Ok(match request {
         Request::SetupLink => setup_link(services, admin).await?,
         Request::Accounts(command) => accounts(admin, command).await?,
@@ -215,4 +217,17 @@ fn hardware_tokens_text(tokens: &[HardwareTokenView]) -> String {
         [&token.serial, &token.kind, token.user.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
     };
     table(["SERIAL", "KIND", "ACCOUNT", "CONFIRMED"], tokens.iter().map(row))
+}
+
+impl From<ManagementError> for CommandError {
+    fn from(error: ManagementError) -> Self {
+        match error {
+            ManagementError::InternalError(error) => error.into(),
+            ManagementError::Refused(ManagementRefusal::Admin(refusal)) => AdminError::from(refusal).into(),
+            ManagementError::Refused(refusal) => Self::Refused {
+                code: refusal.to_problem().code(),
+                message: text::lines([refusal.message()]).trim_end().to_owned(),
+            },
+        }
+    }
 }

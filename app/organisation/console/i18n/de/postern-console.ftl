@@ -75,7 +75,6 @@ admin-refusal-no-account = Dieses Konto gibt es nicht.
 
 application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
 admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
-admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder erstellen Sie zuerst die Gruppe.
 
 ## Console: frame and components
 

@@ -76,7 +76,6 @@ admin-refusal-no-account = There is no such account.
 
 application-radius-client-taken = The source address { $client } belongs to the application { $name }.
 admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
-admin-refusal-no-group = There is no group { $name }. Check the name, or create the group first.
 
 ## Console: frame and components
 

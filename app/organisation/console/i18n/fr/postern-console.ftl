@@ -75,7 +75,6 @@ admin-refusal-no-account = Ce compte n’existe pas.
 
 application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
 admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.
-admin-refusal-no-group = Le groupe { $name } n’existe pas. Vérifiez le nom, ou créez d’abord le groupe.
 
 ## Console: frame and components
 

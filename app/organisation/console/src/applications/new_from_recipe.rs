@@ -47,7 +47,7 @@ async fn add_from_recipe(
     let console = AddFromRecipe::state();
     let admin: Management = extract_with_state(&console).await?;
 
-    let recipe = Recipe::find(id.text()).ok_or(AdminRefusal::InvalidApplication(InvalidField::Recipe))?;
+    let recipe = Recipe::find(id.text()).ok_or(ManagementRefusal::InvalidApplication(InvalidField::Recipe))?;
 
     let name = name.text().trim().to_owned();
     let administrators = match administrators.optional() {

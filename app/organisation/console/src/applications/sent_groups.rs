@@ -49,9 +49,9 @@ impl SendGroups {
     /// Applies the form to the saved list of groups. Only `send_all` switches back to sending all groups. Removing the
     /// last row leaves an empty list, which sends none.
     fn apply(&self, saved: &ApplicationFields) -> UiResult<SentGroups> {
-        let invalid = || AdminRefusal::InvalidApplication(InvalidField::SendGroups);
+        let invalid = || ManagementRefusal::InvalidApplication(InvalidField::SendGroups);
         if self.baseline.optional().is_some_and(|shown| shown != baseline_of(saved).0) {
-            return Err(AdminRefusal::ApplicationChanged.into());
+            return Err(ManagementRefusal::ApplicationChanged.into());
         }
 
         let list = saved_list(saved);

@@ -65,7 +65,7 @@ async fn change(
     // Refuse the form if the settings have changed since it was opened. The form sends every setting, so saving it
     // would undo somebody else's changes.
     if baseline.optional().is_some_and(|shown| shown != baseline_of(&saved.settings).0) {
-        return Err(AdminRefusal::ApplicationChanged.into());
+        return Err(ManagementRefusal::ApplicationChanged.into());
     }
 
     let text = |input: &Text| Some(input.text().to_owned());
@@ -106,12 +106,12 @@ async fn change(
 }
 
 /// Parses the lifetime of refresh tokens, in seconds.
-fn parse_lifetime(input: &Text) -> Result<Option<u64>, AdminRefusal> {
+fn parse_lifetime(input: &Text) -> Result<Option<u64>, ManagementRefusal> {
     input
         .optional()
         .map(str::parse)
         .transpose()
-        .map_err(|_| AdminRefusal::InvalidApplication(InvalidField::RefreshLifetime))
+        .map_err(|_| ManagementRefusal::InvalidApplication(InvalidField::RefreshLifetime))
 }
 
 /// Formats the allowed scopes for display, with `openid` first. `openid` is always allowed, and listing it keeps "no

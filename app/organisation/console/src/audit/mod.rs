@@ -62,7 +62,7 @@ async fn find_events(
     filters: &AuditFilters,
     cursor: Option<String>,
     now: Timestamp,
-) -> Result<Paged<AuditEntry>> {
+) -> postern_admin::Result<Paged<AuditEntry>> {
     admin.audit().entries(&filters.to_query(now)?, cursor).await
 }
 
@@ -82,7 +82,7 @@ async fn verify() -> UiResult {
     let admin: Management = extract_with_state(&Verify::state()).await?;
     let result = admin.audit().verify().await?;
     if !result.problems.is_empty() {
-        return Err(AdminRefusal::AuditLogModified(result.problems).into());
+        return Err(ManagementRefusal::AuditLogModified(result.problems).into());
     }
     let count = i18n::number(result.events);
     Ok(done(PAGE, t!("console-audit-intact", count = count)))

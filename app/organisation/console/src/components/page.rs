@@ -1,7 +1,7 @@
 //! The layout of a whole console page, including its header.
 
-use postern_admin::AdminRefusal;
 use postern_core::model::Permission;
+use postern_management::ManagementRefusal;
 use postern_web::ui::prelude::*;
 
 use super::marks::count_mark;
@@ -166,7 +166,7 @@ fn guide_link(page: Page) -> Option<AnyView> {
 }
 
 fn outcome(flash: &FlashMessage, now: Timestamp) -> Option<AnyView> {
-    let (note, details) = if let Some(refusal) = flash.refusal_as::<AdminRefusal>() {
+    let (note, details) = if let Some(refusal) = flash.refusal_as::<ManagementRefusal>() {
         (NoteView::refused(Message::new(t!("admin-refused"), explain(&refusal))), refusal.details())
     } else if flash.outcome() == Some(Outcome::SteppedUp) {
         (NoteView::done(message!("step-up-confirmed")), Vec::new())

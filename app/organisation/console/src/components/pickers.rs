@@ -1,6 +1,6 @@
 //! Fields for choosing groups and people.
 
-use postern_admin::{AccountPage, AccountQuery, AccountSummary, Result};
+use postern_admin::{AccountPage, AccountQuery, AccountSummary};
 use postern_identity::people::{AccountOrder, LifecycleState};
 use postern_management::GroupView;
 use postern_management::Management;
@@ -87,7 +87,7 @@ fn more_groups(chips: Vec<AnyView>) -> AnyView {
 /// # Errors
 ///
 /// Fails if the admin may not read accounts.
-pub async fn find_people(admin: &Management, search: &str) -> Result<AccountPage> {
+pub async fn find_people(admin: &Management, search: &str) -> postern_admin::Result<AccountPage> {
     let sort = Some(AccountOrder::Name.name().to_owned());
     admin
         .inspection()

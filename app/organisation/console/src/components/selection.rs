@@ -3,9 +3,10 @@
 //! The list and its controls are one `GET` form, so the selection is kept in the URL. It therefore needs no script, is
 //! separate for each browser tab, and does not expire.
 
-use postern_admin::{AccountSummary, Result};
+use postern_admin::AccountSummary;
 use postern_identity::search::fold;
 use postern_management::Management;
+use postern_management::Result;
 use postern_web::ui::prelude::*;
 use url::form_urlencoded;
 

@@ -79,7 +79,7 @@ async fn summarize_confirmation(admin: Management, form: ConfirmChanges) -> UiRe
 
 fn directory_summary(admin: &Management, action: String) -> UiResult<ActionSummary> {
     let directory = admin.directory();
-    let settings = directory.settings().ok_or(AdminRefusal::NoDirectory)?;
+    let settings = directory.settings().ok_or(ManagementRefusal::NoDirectory)?;
     Ok(ActionSummary::new(action).detail(t!("console-directory"), &settings.url))
 }
 

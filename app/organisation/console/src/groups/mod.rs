@@ -34,7 +34,7 @@ async fn members_of(
     group: &GroupName,
     search: &str,
     cursor: Option<String>,
-) -> Result<AccountPage> {
+) -> postern_admin::Result<AccountPage> {
     let filter = AccountQuery {
         search: Some(search.to_owned()),
         group: Some(group.to_string()),

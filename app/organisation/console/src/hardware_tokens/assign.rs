@@ -48,7 +48,7 @@ async fn assign(serial: Text, account: Text, search: Text, find: Text) -> UiResu
     }
 
     admin.require(SupportAccounts)?;
-    let person = admin.inspection().account(&account.optional().ok_or(AdminRefusal::NobodyChosen)?).await?;
+    let person = admin.inspection().account(&account.optional().ok_or(ManagementRefusal::NobodyChosen)?).await?;
     let serial = serial.optional().ok_or(AdminRefusal::Invalid(Field::Serial))?;
     admin.hardware_tokens().assign_free(serial, &person.id).await?;
     let name = person.name();

@@ -5,7 +5,7 @@
 
 use http::StatusCode;
 use itertools::Itertools as _;
-use postern_admin::{AccountAction, AdminError, ApiKeyView, Losses, first_entries};
+use postern_admin::{AccountAction, ApiKeyView, Losses, first_entries};
 use postern_core::model::{GroupName, UserId};
 use postern_management::{BulkEntry, BulkPreview, GroupView, Selection};
 use postern_web::ui::path::parameter;
@@ -69,7 +69,7 @@ impl Proposal {
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     let list_query = ListQuery::parse(&query_string());
     let proposal = match propose(&admin, &list_query).await {
-        Err(AdminError::Refused(refusal)) if refusal.is_step_up() => return Err(refusal.into()),
+        Err(ManagementError::Refused(refusal)) if refusal.is_step_up() => return Err(refusal.into()),
         proposal => frame.or_show(proposal)?.flatten(),
     };
     let (title, content) = match proposal {

@@ -15,3 +15,46 @@ import-seed-retired = Dieses Token wurde benutzt und dann gelöscht. Es kann nic
 import-serial-in-use = Ein Token mit dieser Seriennummer wurde schon mit einem anderen Seed (geheimen Schlüssel) importiert. Es lässt sich nicht ersetzen, weil es jemandem zugewiesen ist oder schon verwendet wurde. Prüfen Sie die Seriennummer in der Datei.
 
 admin-token-report = Importiert: { $imported }. Schon bekannt: { $already_known }. Übersprungen: { $skipped }.
+
+## Refusals
+
+admin-refusal-key-not-confirmed = Sie haben keinen Konsolen-Passkey. Bitten Sie einen Administrator, einen Ihrer Passkeys für die Verwaltungskonsole freizugeben.
+admin-refusal-invalid-token = Das Admin-Token fehlt, ist falsch, ist abgelaufen oder wurde widerrufen.
+admin-refusal-no-admin-token = Sie haben kein solches Admin-Token. Vielleicht wurde es schon widerrufen.
+admin-refusal-too-many-admin-tokens = Ein Konto kann höchstens 10 Admin-Tokens haben.
+admin-refusal-no-admin-role = Einer Anwendung dieser Art kann Postern nicht mitteilen, wer ihre Administratoren sind. Legen Sie die Administratoren in den Einstellungen der Anwendung selbst fest.
+admin-refusal-no-application = Diese Anwendung gibt es nicht.
+admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
+admin-refusal-application-name = Eine andere Anwendung hat diesen Namen.
+admin-refusal-too-many-applications = Es können höchstens { $count } Anwendungen registriert werden.
+admin-refusal-icon-format = Wählen Sie als Symbol ein PNG- oder WebP-Bild.
+admin-refusal-icon-file-size = Das Symbol ist größer als { $size } KiB. Wählen Sie eine kleinere Datei.
+admin-refusal-icon-dimensions = Das Symbol ist breiter oder höher als { $pixels } Pixel. Wählen Sie ein kleineres Bild.
+admin-refusal-unknown-address = Kein Konto hat die Adresse { $address }. Laden Sie die Person zuerst ein.
+application-radius-client-taken = Die Quelladresse { $client } gehört zur Anwendung { $name }.
+admin-refusal-gate-needs-https = Um eine Anwendung hinter einem Proxy zu schützen, muss die Einstellung public_origin eine https-Adresse sein, denn das Gate-Cookie von Postern funktioniert nur über https. Für die Entwicklung erstellt „postern dev-cert“ ein Zertifikat.
+admin-refusal-no-secret = Diese Anwendung hat kein Secret.
+admin-refusal-previous-secret = Die Anwendung hat schon zwei Secrets, das aktuelle und das bisherige. Entfernen Sie zuerst das bisherige Secret.
+admin-refusal-no-previous-secret = Die Anwendung hat kein bisheriges Secret.
+admin-refusal-application-changed = Nichts wurde gespeichert, weil die Anwendung geändert wurde, seit Sie diese Seite geöffnet haben. Prüfen Sie die Einstellungen, und versuchen Sie es erneut.
+admin-refusal-audit-log = Das Audit-Protokoll wurde verändert oder beschädigt:
+admin-refusal-no-directory = Es ist kein Verzeichnis verbunden. Um eines zu verbinden, setzen Sie ldap.url und starten Sie Postern neu.
+admin-refusal-directory-busy = Ein Verzeichnisabgleich läuft gerade. Versuchen Sie es danach noch einmal.
+admin-refusal-not-linked = Dieses Konto ist nicht mit dem Verzeichnis verknüpft.
+admin-refusal-too-many-test-emails = Sie haben zu viele Test-E-Mails gesendet. Nächster Versuch: { $time }.
+admin-refusal-test-email-failed = Die Test-E-Mail wurde nicht gesendet: { $reply }
+admin-refusal-never-signed-in = Die Einladung wurde noch nicht angenommen.
+admin-refusal-no-reminder-needed = Diese Person braucht keine Erinnerung, weil sie die verlangte Anmeldemethode schon hat.
+admin-refusal-emails-held = Dieses Portal sendet keine E-Mails. Erinnern Sie die Person daher selbst.
+admin-refusal-enrolment-missed = Diese Person hat den verlangten zweiten Faktor nicht rechtzeitig hinzugefügt. Erstellen Sie einen Link zur Wiederherstellung, oder geben Sie ihr eine neue Einrichtungsfrist.
+admin-refusal-group-deleted = Diese Gruppe gibt es nicht mehr.
+admin-refusal-group-in-use = Diese Anwendungen verwenden die Gruppe noch: { $applications }. Entfernen Sie die Gruppe zuerst dort.
+admin-refusal-group-in-file = Eine Konfigurationsdatei nennt die Gruppe { $name }. Ändern Sie zuerst die Datei.
+admin-refusal-group-from-directory = Die Mitgliedschaft in der Gruppe { $name } stammt aus dem Verzeichnis. Entfernen Sie die Person dort aus der Gruppe.
+admin-refusal-no-group-chosen = Wählen Sie eine Gruppe.
+admin-refusal-no-hardware-token = Kein Hardware-Token hat diese Seriennummer.
+admin-refusal-too-many-hardware-tokens = Ein Konto kann höchstens 5 Hardware-Tokens haben.
+admin-refusal-token-assigned = Dieses Hardware-Token ist noch jemandem zugewiesen. Wählen Sie zuerst in der Konsole „Zurücknehmen“, um die Zuweisung aufzuheben.
+admin-refusal-not-token-assignee = Das Hardware-Token ist dieser Person nicht mehr zugewiesen.
+admin-refusal-choose-person = Wählen Sie eine Person.
+admin-refusal-no-room-for-token = Diese Person könnte das Token nicht bestätigen, denn ein Konto kann nur ein HOTP-Token und { $count } TOTP-Tokens oder Authenticator-Apps verwenden. Nehmen Sie zuerst eines zurück oder entfernen Sie es.

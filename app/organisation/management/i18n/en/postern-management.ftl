@@ -15,3 +15,46 @@ import-seed-retired = This token was used and then deleted, so it cannot be impo
 import-serial-in-use = A token with this serial number was already imported with a different seed (secret key). That token cannot be replaced, because it is assigned to someone or has been used. Check the serial number in the file.
 
 admin-token-report = Imported: { $imported }. Already known: { $already_known }. Skipped: { $skipped }.
+
+## Refusals
+
+admin-refusal-key-not-confirmed = You have no console passkey. Ask an administrator to approve one of your passkeys for the admin console.
+admin-refusal-invalid-token = The admin token is missing, wrong, expired or revoked.
+admin-refusal-no-admin-token = You have no such admin token. It may have been revoked already.
+admin-refusal-too-many-admin-tokens = An account can have at most 10 admin tokens.
+admin-refusal-no-admin-role = Postern cannot tell this kind of application who its administrators are. Choose the administrators in the application’s own settings.
+admin-refusal-no-application = There is no such application.
+admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
+admin-refusal-application-name = Another application has this name.
+admin-refusal-too-many-applications = At most { $count } applications can be registered.
+admin-refusal-icon-format = Choose a PNG or WebP image as the icon.
+admin-refusal-icon-file-size = The icon is larger than { $size } KiB. Choose a smaller file.
+admin-refusal-icon-dimensions = The icon is wider or higher than { $pixels } pixels. Choose a smaller image.
+admin-refusal-unknown-address = No account has the address { $address }. Invite the person first.
+application-radius-client-taken = The source address { $client } belongs to the application { $name }.
+admin-refusal-gate-needs-https = To protect an application behind a proxy, the setting public_origin must be an https address, because Postern’s gate cookie only works over https. For development, “postern dev-cert” creates a certificate.
+admin-refusal-no-secret = This application has no secret.
+admin-refusal-previous-secret = The application already has two secrets, the current one and the previous one. Remove the previous secret first.
+admin-refusal-no-previous-secret = The application has no previous secret.
+admin-refusal-application-changed = Nothing was saved, because the application changed since you opened this page. Check the settings, and try again.
+admin-refusal-audit-log = The audit log was modified or damaged:
+admin-refusal-no-directory = No directory is connected. To connect one, set ldap.url and restart Postern.
+admin-refusal-directory-busy = Postern is syncing with the directory right now. Try again when it has finished.
+admin-refusal-not-linked = This account is not linked to the directory.
+admin-refusal-too-many-test-emails = You have sent too many test emails. You can try again after { $time }.
+admin-refusal-test-email-failed = The test email was not sent: { $reply }
+admin-refusal-never-signed-in = The invitation has not been accepted yet.
+admin-refusal-no-reminder-needed = This person needs no reminder, because they have already added the required sign-in method.
+admin-refusal-emails-held = This portal sends no emails, so remind the person yourself.
+admin-refusal-enrolment-missed = This person did not add the required second factor in time. Issue a recovery link, or open a new enrolment window to give them more time.
+admin-refusal-group-deleted = This group no longer exists.
+admin-refusal-group-in-use = These applications still use the group: { $applications }. Remove the group from them first.
+admin-refusal-group-in-file = The group { $name } is used in a configuration file. Change that file first.
+admin-refusal-group-from-directory = This person’s membership of the group { $name } comes from the directory. Remove them from the group in the directory.
+admin-refusal-no-group-chosen = Choose a group.
+admin-refusal-no-hardware-token = No hardware token has this serial number.
+admin-refusal-too-many-hardware-tokens = An account can have at most 5 hardware tokens.
+admin-refusal-token-assigned = This hardware token is still assigned to someone. First select “Take back” in the console, so that the token is assigned to nobody.
+admin-refusal-not-token-assignee = The hardware token is no longer assigned to this person.
+admin-refusal-choose-person = Choose a person.
+admin-refusal-no-room-for-token = This person could not confirm the token, because an account can use only one HOTP token, and { $count } TOTP tokens or authenticator apps. First take back or remove one that they have.

@@ -15,3 +15,46 @@ import-seed-retired = Ce jeton a servi puis a été supprimé. Il ne peut plus �
 import-serial-in-use = Un jeton portant ce numéro de série a déjà été importé avec une autre clé secrète. Il ne peut pas être remplacé, car il est attribué à quelqu’un ou a déjà servi. Vérifiez le numéro de série dans le fichier.
 
 admin-token-report = Importés : { $imported }. Déjà connus : { $already_known }. Ignorés : { $skipped }.
+
+## Refusals
+
+admin-refusal-key-not-confirmed = Vous n’avez pas de clé d’accès à la console. Demandez à un administrateur d’approuver l’une de vos clés pour la console d’administration.
+admin-refusal-invalid-token = Le jeton d’administration est manquant, incorrect, expiré ou révoqué.
+admin-refusal-no-admin-token = Vous n’avez pas ce jeton d’administration. Il a peut-être déjà été révoqué.
+admin-refusal-too-many-admin-tokens = Un compte peut avoir au plus 10 jetons d’administration.
+admin-refusal-no-admin-role = Postern ne peut pas indiquer à ce type d’application qui sont ses administrateurs. Choisissez les administrateurs dans les paramètres de l’application elle-même.
+admin-refusal-no-application = Cette application n’existe pas.
+admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.
+admin-refusal-application-name = Une autre application porte ce nom.
+admin-refusal-too-many-applications = Vous pouvez enregistrer au plus { $count } applications.
+admin-refusal-icon-format = Choisissez une image PNG ou WebP comme icône.
+admin-refusal-icon-file-size = L’icône dépasse { $size } Kio. Choisissez un fichier plus petit.
+admin-refusal-icon-dimensions = L’icône dépasse { $pixels } pixels de largeur ou de hauteur. Choisissez une image plus petite.
+admin-refusal-unknown-address = Aucun compte n’a l’adresse { $address }. Invitez d’abord cette personne.
+application-radius-client-taken = L’adresse source { $client } appartient à l’application { $name }.
+admin-refusal-gate-needs-https = Pour protéger une application derrière un proxy, le paramètre public_origin doit être une adresse https, car le cookie d’accès de Postern ne fonctionne qu’en https. Pour le développement, « postern dev-cert » crée un certificat.
+admin-refusal-no-secret = Cette application n’a pas de secret.
+admin-refusal-previous-secret = L’application a déjà deux secrets, l’actuel et l’ancien. Supprimez d’abord l’ancien secret.
+admin-refusal-no-previous-secret = L’application n’a pas d’ancien secret.
+admin-refusal-application-changed = Rien n’a été enregistré, car l’application a été modifiée depuis l’ouverture de cette page. Vérifiez les paramètres, puis réessayez.
+admin-refusal-audit-log = Le journal d’audit a été modifié ou endommagé :
+admin-refusal-no-directory = Aucun annuaire n’est connecté. Pour en connecter un, définissez ldap.url et redémarrez Postern.
+admin-refusal-directory-busy = Une synchronisation de l’annuaire est en cours. Réessayez quand elle sera terminée.
+admin-refusal-not-linked = Ce compte n’est pas lié à l’annuaire.
+admin-refusal-too-many-test-emails = Vous avez envoyé trop d’e-mails de test. Prochain essai : { $time }.
+admin-refusal-test-email-failed = L’e-mail de test n’a pas été envoyé : { $reply }
+admin-refusal-never-signed-in = L’invitation n’a pas encore été acceptée.
+admin-refusal-no-reminder-needed = Cette personne n’a pas besoin de rappel, car elle a déjà la méthode de connexion demandée.
+admin-refusal-emails-held = Ce portail n’envoie pas d’e-mails : faites donc ce rappel vous-même.
+admin-refusal-enrolment-missed = Cette personne n’a pas ajouté à temps le second facteur exigé. Créez un lien de récupération, ou accordez-lui un nouveau délai de configuration.
+admin-refusal-group-deleted = Ce groupe n’existe plus.
+admin-refusal-group-in-use = Ces applications utilisent encore le groupe : { $applications }. Retirez-en d’abord le groupe.
+admin-refusal-group-in-file = Un fichier de configuration mentionne le groupe { $name }. Modifiez d’abord le fichier.
+admin-refusal-group-from-directory = L’appartenance au groupe { $name } provient de l’annuaire. Retirez la personne du groupe dans l’annuaire.
+admin-refusal-no-group-chosen = Choisissez un groupe.
+admin-refusal-no-hardware-token = Aucun jeton matériel ne porte ce numéro de série.
+admin-refusal-too-many-hardware-tokens = Un compte peut avoir au plus 5 jetons matériels.
+admin-refusal-token-assigned = Ce jeton matériel est encore attribué à quelqu’un. Choisissez d’abord « Reprendre » dans la console pour annuler cette attribution.
+admin-refusal-not-token-assignee = Le jeton matériel n’est plus attribué à cette personne.
+admin-refusal-choose-person = Choisissez une personne.
+admin-refusal-no-room-for-token = Cette personne ne pourrait pas confirmer le jeton, car un compte ne peut utiliser qu’un seul jeton HOTP, et { $count } jetons TOTP ou applications d’authentification. Reprenez ou retirez d’abord l’un des siens.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::vec;
 
+use crate::error::{ManagementRefusal, Result};
 use futures::stream::{self, BoxStream, StreamExt as _};
 use postern_applications::{Application, Groups, Principal};
 use postern_core::engine::InternalError;
@@ -16,8 +17,6 @@ use super::row::{ReviewedApplication, Row};
 use super::sections::sections;
 use crate::management::Management;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
-use postern_admin::{AdminRefusal, Result};
 
 /// The maximum number of accounts in a batch.
 const BATCH_ACCOUNTS: usize = 250;
@@ -33,13 +32,12 @@ pub type AccessReview = BoxStream<'static, Result<String, InternalError>>;
 #[derive(Clone)]
 pub struct AccessReviewService {
     admin: Admin,
-    shared: Arc<Dependencies>,
 }
 
 impl Management {
     /// Returns the use case for access reviews.
     pub fn access_review(&self) -> AccessReviewService {
-        AccessReviewService { admin: self.admin.clone(), shared: self.shared.clone() }
+        AccessReviewService { admin: self.admin.clone() }
     }
 }
 
@@ -55,17 +53,17 @@ impl AccessReviewService {
     pub async fn export(&self, application: Option<&str>, format: ReviewFormat) -> Result<AccessReview> {
         self.admin.require(ReadAccounts)?;
         self.admin.require(ReadAuditLog)?;
-        let catalog = self.shared.registry.refresh().await?;
+        let catalog = self.admin.registry.refresh().await?;
         let mut event = self.admin.event(Action::AccessReviewExported);
         let mut selected: Vec<&Application> = catalog.applications().collect();
         if let Some(name) = application {
-            let application = catalog.find(name).ok_or(AdminRefusal::NoApplication)?;
+            let application = catalog.find(name).ok_or(ManagementRefusal::NoApplication)?;
             event = event.application(application.audited());
             selected = vec![application];
         }
 
-        let ids = self.shared.people.all_ids().await?;
-        metrics::best_effort("audit event", self.shared.audit.record(event).await);
+        let ids = self.admin.people.all_ids().await?;
+        metrics::best_effort("audit event", self.admin.audit_log.record(event).await);
 
         let prepare =
             |it: &Application| ReviewedApplication { sections: sections(&catalog, it), application: it.clone() };
@@ -75,7 +73,7 @@ impl AccessReviewService {
             applications: selected.into_iter().map(prepare).collect(),
             remaining: ids.into_iter(),
             format,
-            started_at: self.shared.backend.now(),
+            started_at: self.admin.backend.now(),
             written: 0,
         };
         Ok(export.into_stream())
@@ -121,9 +119,9 @@ impl Export {
         let ids: Vec<UserId> = self.remaining.by_ref().take(batch_size).collect();
 
         let mut rows = Vec::new();
-        for found in self.service.shared.repository.load_accounts(&ids).await? {
+        for found in self.service.admin.repository.load_accounts(&ids).await? {
             // Leave out an account whose record cannot be read, since it cannot open any application either.
-            let principal = Principal::of(found.id, &found.user, &self.groups, &self.service.shared.backend.settings);
+            let principal = Principal::of(found.id, &found.user, &self.groups, &self.service.admin.backend.settings);
             let Some(principal) = InternalError::skip_unreadable(principal)? else { continue };
             for application in &self.applications {
                 rows.extend(application.rows_of(&found, &principal, self.started_at));

@@ -1,9 +1,9 @@
 //! Admin tokens, which let a program call the admin API with some of the permissions of the admin who created the
 //! token.
 
-use std::sync::Arc;
 use std::time::Duration;
 
+use crate::error::{ManagementRefusal, Result};
 use postern_core::factor::email_code;
 use postern_core::model::{AdminToken, AdminTokenId, AdminTokenValue, FactorId, Permission, Secret, SessionContext};
 use postern_identity::accounts::checked_name;
@@ -13,10 +13,9 @@ use strum::VariantArray as _;
 
 use crate::management::Management;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
+use postern_admin::AdminRefusal;
 use postern_admin::Field;
 use postern_admin::targets::account_mut;
-use postern_admin::{AdminRefusal, Result};
 
 /// The maximum number of admin tokens of an account.
 const MAX_TOKENS: usize = 10;
@@ -38,13 +37,12 @@ pub struct NewAdminToken<'a> {
 #[derive(Clone)]
 pub struct AdminTokenService {
     admin: Admin,
-    shared: Arc<Dependencies>,
 }
 
 impl Management {
     /// Returns the use cases for admin tokens.
     pub fn admin_tokens(&self) -> AdminTokenService {
-        AdminTokenService { admin: self.admin.clone(), shared: self.shared.clone() }
+        AdminTokenService { admin: self.admin.clone() }
     }
 }
 
@@ -78,13 +76,13 @@ impl AdminTokenService {
         if !(1..=MAX_TOKEN_DAYS).contains(&new.days) {
             return Err(AdminRefusal::Invalid(Field::Days).into());
         }
-        let entropy = &*self.shared.backend.entropy;
+        let entropy = &*self.admin.backend.entropy;
         let value = AdminTokenValue::new(id, entropy.id(), entropy.id());
         let scopes: Vec<_> = Permission::VARIANTS.iter().copied().filter(|scope| new.scopes.contains(scope)).collect();
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+                let mut edit = self.admin.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
                 // Check the session again inside the transaction. It may have been ended since the request was
                 // authorised, and must not leave a new token behind.
                 let is_current = self.admin.is_still_authorised(&edit.user);
@@ -94,7 +92,7 @@ impl AdminTokenService {
                 let time = tx.time_bounds();
                 tokens.retain(|token| token.is_live(time.earliest) || token.is_live(time.latest));
                 if tokens.len() >= MAX_TOKENS {
-                    return Err(AdminRefusal::TooManyAdminTokens.into());
+                    return Err(ManagementRefusal::TooManyAdminTokens.into());
                 }
 
                 let expires_at = tx.now + Duration::from_hours(24 * new.days);
@@ -129,14 +127,14 @@ impl AdminTokenService {
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.shared.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+                let mut edit = self.admin.editor.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
                 let Some(revoked) = edit.user.admin_tokens().iter().find(|it| it.id == token) else {
                     return tx.rollback_with(());
                 };
                 let event = self.admin.event(Action::AdminTokenRevoked).about(id, &edit.user).detail(&revoked.name);
                 edit.effects.audit.push(event);
                 account_mut(&mut edit.user)?.revoke_admin_tokens_if(|it| it.id == token);
-                self.admin.save(tx, edit).await
+                Ok(self.admin.save(tx, edit).await?)
             })
             .await
     }

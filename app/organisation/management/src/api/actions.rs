@@ -33,13 +33,14 @@ pub(super) fn routes() -> ApiRouter<Authorizer> {
     ),
 )]
 async fn change_account(
-    admin: Management,
+    mut admin: Management,
     Path(path): Path<AccountPath>,
     Json(operation): Json<AccountOperation>,
 ) -> ApiResult<Response> {
     // If the action is refused, the audit log records its parameters under the same names as in the console's forms.
     let value = operation.action.input().zip(operation.value.as_deref());
-    let admin = admin.with_parameters([("action", operation.action.name())]).with_parameters(value);
+    admin.note_parameters([("action", operation.action.name())]);
+    admin.note_parameters(value);
 
     Ok(match admin.apply(&path.account, &operation).await? {
         ActionOutcome::RecoveryLink(link) => Json(link).into_response(),

@@ -76,11 +76,11 @@ async fn list_applications(admin: Management) -> ApiResult<Json<ApplicationList>
     ),
 )]
 async fn register_application(
-    admin: Management,
+    mut admin: Management,
     _: Query<NoParameters>,
     Json(fields): Json<ApplicationFields>,
 ) -> ApiResult<(StatusCode, Json<ApplicationCredentials>)> {
-    let admin = admin.with_parameters(fields.name.iter().map(|name| ("name", name)));
+    admin.note_parameters(fields.name.iter().map(|name| ("name", name)));
     Ok((StatusCode::CREATED, Json(admin.applications().register(&fields).await?)))
 }
 

@@ -1,5 +1,6 @@
 //! The routes of the admin API for the audit log.
 
+use crate::error::Result;
 use axum::body::Body;
 use axum::extract::Query;
 use http::header;
@@ -13,7 +14,6 @@ use crate::authorizer::Authorizer;
 use crate::management::Management;
 use postern_admin::AuditQuery;
 use postern_admin::ExportFormat;
-use postern_admin::Result;
 
 pub(super) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_events).merge(routes!(export_events)).merge(routes!(verify_events))

@@ -60,11 +60,11 @@ async fn list_groups(admin: Management) -> ApiResult<Json<GroupList>> {
     ),
 )]
 async fn create_group(
-    admin: Management,
+    mut admin: Management,
     _: Query<NoParameters>,
     Json(fields): Json<GroupFields>,
 ) -> ApiResult<(StatusCode, Json<GroupView>)> {
-    let admin = admin.with_parameters(fields.name.iter().map(|name| ("name", name)));
+    admin.note_parameters(fields.name.iter().map(|name| ("name", name)));
     Ok((StatusCode::CREATED, Json(admin.groups().create(&fields).await?)))
 }
 

@@ -65,8 +65,8 @@ async fn list_invitations(admin: Management, Query(query): Query<Cursor>) -> Api
         ErrorResponses<(TokenRoute, InvitationSending, StateChange, JsonBody)>,
     ),
 )]
-async fn invite(admin: Management, Json(fields): Json<InviteeFields>) -> ApiResult<Json<Invitation>> {
-    let admin = admin.with_parameters([("address", &fields.address)]);
+async fn invite(mut admin: Management, Json(fields): Json<InviteeFields>) -> ApiResult<Json<Invitation>> {
+    admin.note_parameters([("address", &fields.address)]);
     Ok(Json(admin.invitations().invite(fields.parse(&[], Language::English, admin.time_zone())?).await?))
 }
 

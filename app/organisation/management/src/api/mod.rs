@@ -10,7 +10,7 @@ mod groups;
 mod hardware_tokens;
 mod inspection;
 mod invitations;
-mod problems;
+pub(crate) mod problems;
 
 use std::sync::Arc;
 
@@ -37,6 +37,7 @@ fn api_routes(process: Arc<dyn Process>) -> ApiRouter<Authorizer> {
 
     ApiRouter::new()
         .problems(postern_admin::problems::ALL)
+        .problems(problems::ALL)
         .merge(accounts)
         .merge(ApiRouter::tagged(INVITATIONS_TAG, invitations::routes()))
         .merge(ApiRouter::tagged(INVENTORY_TAG, hardware_tokens::routes()))

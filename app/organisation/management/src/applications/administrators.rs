@@ -3,13 +3,13 @@
 
 use std::sync::Arc;
 
+use crate::error::{ManagementRefusal, Result};
 use postern_applications::rules::Member;
 use postern_applications::{ApplicationFields, Catalog, Groups, InvalidField, SentGroup, SentGroups};
 use postern_core::engine::Transaction;
 use postern_core::model::GroupName;
 
 use crate::groups::GroupService;
-use postern_admin::{AdminRefusal, Result};
 
 /// Who administers an application that is added with a recipe. They get no role in the portal.
 #[derive(Clone, Debug)]
@@ -32,8 +32,8 @@ impl ApplicationAdmins {
         catalog: &Catalog,
         fields: &mut ApplicationFields,
     ) -> Result<(GroupName, Arc<Groups>)> {
-        let recipe = fields.recipe.as_ref().ok_or(AdminRefusal::NoAdminRole)?;
-        let role = recipe.admin_role.clone().ok_or(AdminRefusal::NoAdminRole)?;
+        let recipe = fields.recipe.as_ref().ok_or(ManagementRefusal::NoAdminRole)?;
+        let role = recipe.admin_role.clone().ok_or(ManagementRefusal::NoAdminRole)?;
 
         let (group, all) = match self {
             Self::Group(group) => (group.clone(), Arc::clone(catalog.groups())),
@@ -44,7 +44,7 @@ impl ApplicationAdmins {
             }
         };
 
-        send_as(fields, &group, role).map_err(AdminRefusal::InvalidApplication)?;
+        send_as(fields, &group, role).map_err(ManagementRefusal::InvalidApplication)?;
         admit(fields, &group);
         Ok((group, all))
     }

@@ -80,9 +80,9 @@ impl ApplicationService {
             requirement.for_account(principal.candidate())?;
             Some([1, 2, 3].map(|level| principal.reachable_level >= principal.minimum_level.max(level)))
         };
-        let mut cohorts = Cohorts::new([requirement], groups, &self.shared.backend);
+        let mut cohorts = Cohorts::new([requirement], groups, &self.admin.backend);
 
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         let mut coverage = LevelCoverage::default();
 
         let count = |id, row: &PersonRow| {
@@ -100,7 +100,7 @@ impl ApplicationService {
             }
         };
 
-        self.shared.people.for_each(count).await?;
+        self.admin.people.for_each(count).await?;
         Ok(coverage)
     }
 
@@ -159,10 +159,10 @@ impl ApplicationService {
             return Ok(impact);
         }
 
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         let all: Vec<&Difference> = differences.iter().chain(immediate).collect();
         let rules: Vec<&Requirement> = all.iter().flat_map(|it| it.before.iter().chain(&it.after)).collect();
-        let mut cohorts = Cohorts::<Effect<'_>>::new(rules, groups, &self.shared.backend);
+        let mut cohorts = Cohorts::<Effect<'_>>::new(rules, groups, &self.admin.backend);
         let mut lose_access = Shortlist::default();
         let mut need_factor = Shortlist::default();
         let mut gain_access = Shortlist::default();
@@ -190,7 +190,7 @@ impl ApplicationService {
             gain_access.add(id, row, &effect.gained);
             may_need_email_code.add(id, row, &effect.by_domain);
         };
-        self.shared.people.for_each(add).await?;
+        self.admin.people.for_each(add).await?;
 
         Ok(Impact {
             lose_access: lose_access.finish(),

@@ -3,14 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::error::{ManagementRefusal, Result};
 use postern_applications::rules::Member;
 use postern_applications::{Application, ApplicationFields, InvalidField};
 use postern_core::engine::InternalError;
 use postern_core::model::{EmailAddress, Timestamp, UserId};
 use postern_core::rules::AllowListEntry;
 use postern_identity::accounts::{UserRepository, address_of};
-
-use postern_admin::{AdminRefusal, Result};
 
 const ACCOUNTS_PER_READ: usize = 500;
 
@@ -28,10 +27,10 @@ pub(super) async fn resolve_addresses(
 
     for entry in entries {
         let Ok(Member::Listed(AllowListEntry::Address(text))) = entry.parse::<Member>() else { continue };
-        let address =
-            EmailAddress::parse_existing(&text).map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Who))?;
+        let address = EmailAddress::parse_existing(&text)
+            .map_err(|_| ManagementRefusal::InvalidApplication(InvalidField::Who))?;
         let found = repository.find_by_address(&address, now).await?;
-        let account: Member = Member::Account(found.ok_or(AdminRefusal::UnknownAddress(text))?.id);
+        let account: Member = Member::Account(found.ok_or(ManagementRefusal::UnknownAddress(text))?.id);
         *entry = account.to_string();
     }
     Ok(fields)

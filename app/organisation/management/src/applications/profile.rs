@@ -3,6 +3,7 @@
 use std::fmt;
 use std::net::{Ipv4Addr, SocketAddr};
 
+use crate::error::{ManagementRefusal, Result};
 use postern_applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
@@ -15,7 +16,7 @@ use super::cohorts::Cohorts;
 use super::impact::LevelCoverage;
 use super::service::ApplicationService;
 use super::views::{ApplicationDetails, ApplicationView, RefusalView};
-use postern_admin::{AdminError, AdminRefusal, Result};
+use postern_admin::AdminError;
 use postern_admin::{NamedPerson, PAGE_SIZE};
 
 /// An application, with the data that every one of its pages in the console shows.
@@ -137,10 +138,10 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts, or there is no such application.
     pub async fn profile(&self, application: &str) -> Result<ApplicationProfile> {
         let ApplicationDetails { application, refusals } = self.get(application).await?;
-        let catalog = self.shared.registry.current().await?;
-        let stored = catalog.find(&application.id).ok_or(AdminRefusal::NoApplication)?;
+        let catalog = self.admin.registry.current().await?;
+        let stored = catalog.find(&application.id).ok_or(ManagementRefusal::NoApplication)?;
         let coverage = self.level_coverage(&stored.requirement, catalog.groups()).await?;
-        let start_url = stored.start_page().map(|url| self.shared.backend.relocate(url));
+        let start_url = stored.start_page().map(|url| self.admin.backend.relocate(url));
         Ok(ApplicationProfile { application, refusals, start_url, coverage })
     }
 
@@ -156,19 +157,19 @@ impl ApplicationService {
         cursor: Option<String>,
     ) -> Result<AdmittedPeople> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.current().await?;
-        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
+        let catalog = self.admin.registry.current().await?;
+        let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
 
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
         let is_admitted = self.admission(&catalog, application);
-        let after = self.targets.open_cursor(cursor)?;
+        let after = self.admin.open_cursor(cursor)?;
         let page =
-            self.shared.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
+            self.admin.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
 
         let mut items = Vec::new();
-        for found in self.shared.repository.load_accounts(&page.ids).await? {
-            let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.shared.backend.settings);
+        for found in self.admin.repository.load_accounts(&page.ids).await? {
+            let principal = Principal::of(found.id, &found.user, catalog.groups(), &self.admin.backend.settings);
             let principal = InternalError::skip_unreadable(principal)?;
             items.extend(NamedPerson::of(&found).zip(principal).map(|(person, principal)| AdmittedPerson {
                 person,
@@ -189,9 +190,9 @@ impl ApplicationService {
         catalog: &'a Catalog,
         application: &'a Application,
     ) -> impl FnMut(UserId, &PersonRow) -> bool + Send + 'a {
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         let requirement = &application.requirement;
-        let mut cohorts = Cohorts::<bool>::new([requirement], catalog.groups(), &self.shared.backend);
+        let mut cohorts = Cohorts::<bool>::new([requirement], catalog.groups(), &self.admin.backend);
         move |id, row| {
             cohorts.evaluate(id, row, |principal| principal.explain(requirement, now).is_entitled()) == Some(&true)
         }
@@ -206,10 +207,10 @@ impl ApplicationService {
     pub async fn refused_person(&self, refusal: &RefusalView) -> Result<Option<NamedPerson>> {
         self.admin.require(ReadAccounts)?;
         let Some(user_name) = &refusal.account else { return Ok(None) };
-        match self.targets.find_account(user_name).await {
+        match self.admin.find_account(user_name).await {
             Ok(found) => Ok(NamedPerson::of(&found)),
             Err(AdminError::Refused(_)) => Ok(None),
-            Err(error) => Err(error),
+            Err(error) => Err(error.into()),
         }
     }
 
@@ -221,13 +222,13 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts.
     pub async fn connection_settings(&self) -> Result<ConnectionSettings> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
         Ok(ConnectionSettings {
-            name: self.shared.backend.settings.name.clone(),
-            issuer: self.provider.issuer().to_owned(),
-            address: PortalAddress::of(&self.shared.backend.settings),
+            name: self.admin.backend.settings.name.clone(),
+            issuer: self.management.provider.issuer().to_owned(),
+            address: PortalAddress::of(&self.admin.backend.settings),
             remote_user: catalog.gate().remote_user,
-            radius: RadiusServer::of(&self.shared.backend.settings),
+            radius: RadiusServer::of(&self.admin.backend.settings),
         })
     }
 }

@@ -1,6 +1,7 @@
 //! Saves a change to an application after an admin has reviewed its preview. People who have to add a factor because of
 //! the change can be sent a reminder and given an enrolment window.
 
+use crate::error::{ManagementError, ManagementRefusal, Result};
 use postern_applications::{ApplicationFields, InvalidField, UpcomingLevel};
 use postern_core::metrics;
 use postern_core::model::Permission::ManageApplications;
@@ -8,7 +9,6 @@ use postern_core::model::Permission::ManageApplications;
 use super::service::ApplicationService;
 use super::views::{AffectedPerson, ApplicationView, Impact};
 use crate::email::Reminder;
-use postern_admin::{AdminError, AdminRefusal, Result};
 
 /// A change to an application, with the options that the admin chose when reviewing it.
 pub struct ReviewedChange<'a> {
@@ -71,7 +71,7 @@ impl ApplicationService {
 
         let raises_level = settings.level.is_some_and(|level| level > before.level);
         if raises_level {
-            let start = start.ok_or(AdminRefusal::InvalidApplication(InvalidField::LevelFrom))?;
+            let start = start.ok_or(ManagementRefusal::InvalidApplication(InvalidField::LevelFrom))?;
             settings.level_from = match start {
                 LevelStart::Now => None,
                 LevelStart::On(day) => Some(day.to_owned()),
@@ -89,8 +89,9 @@ impl ApplicationService {
         let people = impact.need_factor.items;
         let windows_opened = if opens_enrolment { Some(self.open_enrolment_windows(&people).await) } else { None };
         let recipients = if sends_reminders { people.as_slice() } else { &[] };
+        let email = self.management.email();
         let reminders_sent =
-            count_successes("reminder", recipients, |person| self.email_service.remind(&person.id, &reminder)).await;
+            count_successes("reminder", recipients, |person| email.remind(&person.id, &reminder)).await;
 
         Ok(ChangeReport {
             has_raised_level: after.level > before.level,
@@ -105,24 +106,25 @@ impl ApplicationService {
     /// Opens an enrolment window for each of `people`, and returns how many were opened. Skips anybody whose account
     /// the admin may not change.
     pub async fn open_enrolment_windows(&self, people: &[AffectedPerson]) -> usize {
-        count_successes("enrolment window", people, |person| self.accounts.open_enrolment_window(&person.id)).await
+        let accounts = self.admin.accounts();
+        count_successes("enrolment window", people, |person| accounts.open_enrolment_window(&person.id)).await
     }
 }
 
 /// Runs `action` for each person, and returns how often it succeeded. A refusal skips that person, and an internal
 /// error stops the loop. The error is logged under the name `step` rather than returned, because the admin must still
 /// learn that the application was saved.
-async fn count_successes<'p, F: Future<Output = Result<()>>>(
+async fn count_successes<'p, E: Into<ManagementError>, F: Future<Output = Result<(), E>>>(
     step: &'static str,
     people: &'p [AffectedPerson],
     action: impl Fn(&'p AffectedPerson) -> F,
 ) -> usize {
     let mut count = 0;
     for person in people {
-        match action(person).await {
+        match action(person).await.map_err(E::into) {
             Ok(()) => count += 1,
-            Err(AdminError::Refused(_)) => {}
-            Err(AdminError::InternalError(error)) => {
+            Err(ManagementError::Refused(_)) => {}
+            Err(ManagementError::InternalError(error)) => {
                 metrics::best_effort::<()>(step, Err(error));
                 break;
             }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::error::{ManagementRefusal, Result};
 use data_encoding::{BASE32_NOPAD, HEXLOWER};
 use itertools::Itertools;
 use postern_applications::{
@@ -18,44 +19,28 @@ use serde_json::json;
 use super::administrators::ApplicationAdmins;
 use super::named_accounts::{Addresses, load_named_account_addresses, named_addresses, resolve_addresses};
 use super::views::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind};
-use crate::email::EmailService;
-use crate::groups::GroupService;
 use crate::management::Management;
 use crate::recipes::{Recipe, RegisteredClient, apply_recipe};
 use postern_admin::AccountRef;
-use postern_admin::AccountService;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
+use postern_admin::AdminRefusal;
 use postern_admin::Field;
 use postern_admin::digest::plan_digest;
-use postern_admin::limits::MAX_APPLICATIONS;
-use postern_admin::targets::Targets;
-use postern_admin::{AdminRefusal, Result};
+
+/// The maximum number of applications in the store. Every instance keeps all of them in memory.
+pub const MAX_APPLICATIONS: usize = 1_000;
 
 /// Registers, changes and shows applications.
 #[derive(Clone)]
 pub struct ApplicationService {
     pub(super) admin: Admin,
-    pub(super) targets: Targets,
-    pub(super) accounts: AccountService,
-    groups: GroupService,
-    pub(super) email_service: EmailService,
-    pub(super) shared: Arc<Dependencies>,
-    pub(super) provider: Provider,
+    pub(super) management: Management,
 }
 
 impl Management {
     /// Returns the use cases for applications.
     pub fn applications(&self) -> ApplicationService {
-        ApplicationService {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            accounts: self.accounts(),
-            groups: self.groups(),
-            email_service: self.email(),
-            shared: self.shared.clone(),
-            provider: self.provider.clone(),
-        }
+        ApplicationService { admin: self.admin.clone(), management: self.clone() }
     }
 }
 
@@ -66,11 +51,11 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts.
     pub async fn list(&self) -> Result<Vec<ApplicationView>> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.refresh().await?;
+        let catalog = self.admin.registry.refresh().await?;
         let applications: Vec<&Application> = catalog.applications().collect();
         let ids: Vec<&str> = applications.iter().map(|application| application.id.as_str()).collect();
-        let last_requests = self.shared.monitor.last_requests(&ids).await?;
-        let addresses = load_named_account_addresses(&self.shared.repository, &applications).await?;
+        let last_requests = self.admin.monitor.last_requests(&ids).await?;
+        let addresses = load_named_account_addresses(&self.admin.repository, &applications).await?;
 
         let rows = applications.into_iter().zip(last_requests);
         Ok(rows.map(|(application, last_request)| self.view(&catalog, application, last_request, &addresses)).collect())
@@ -83,9 +68,9 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts, or there is no such application.
     pub async fn get(&self, application: &str) -> Result<ApplicationDetails> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.refresh().await?;
-        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
-        let refusals = self.shared.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
+        let catalog = self.admin.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
+        let refusals = self.admin.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
         Ok(ApplicationDetails { application: self.load_view(&catalog, application).await?, refusals })
     }
 
@@ -96,11 +81,11 @@ impl ApplicationService {
     /// Fails if the admin may not read accounts, or there is no such application or account.
     pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.refresh().await?;
-        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
-        let found = self.targets.find_account(account).await?;
+        let catalog = self.admin.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
+        let found = self.admin.find_account(account).await?;
         let verdict =
-            self.targets.principal(&found, &catalog)?.explain_application(application, self.shared.backend.now());
+            self.admin.principal(&found, &catalog)?.explain_application(application, self.admin.backend.now());
         let claims = match application.connection {
             Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, &catalog, &application.id)?,
             Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),
@@ -123,17 +108,17 @@ impl ApplicationService {
     ///
     /// # Errors
     /// Also fails with `NoAdminRole` if there is no recipe with an admin role. If `administrators` is an account, also
-    /// fails in the same cases as [`GroupService::add_member`].
+    /// fails in the same cases as [`add_member`](crate::GroupService::add_member).
     pub async fn register_with(
         &self,
         fields: &ApplicationFields,
         administrators: Option<&ApplicationAdmins>,
     ) -> Result<ApplicationCredentials> {
         self.admin.require(ManageApplications)?;
-        let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
-        let fields = apply_recipe(fields, &self.shared.backend.settings.name, self.admin.is_command_line())
-            .map_err(AdminRefusal::InvalidApplication)?;
-        let id = HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>());
+        let fields = resolve_addresses(&self.admin.repository, fields, self.admin.backend.now()).await?;
+        let fields = apply_recipe(fields, &self.admin.backend.settings.name, self.admin.is_command_line())
+            .map_err(ManagementRefusal::InvalidApplication)?;
+        let id = HEXLOWER.encode(&self.admin.backend.entropy.id::<[u8; 16]>());
         let secret = if fields.radius_clients.is_some() {
             Some(self.new_shared_secret())
         } else {
@@ -142,15 +127,16 @@ impl ApplicationService {
 
         self.admin
             .transact(async |tx| {
-                let catalog = self.shared.registry.read(tx).await?;
+                let catalog = self.admin.registry.read(tx).await?;
                 if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
-                    return Err(AdminRefusal::TooManyApplications.into());
+                    return Err(ManagementRefusal::TooManyApplications.into());
                 }
 
                 let mut fields = fields.clone();
                 let (admin_group, groups) = match administrators {
                     Some(chosen) => {
-                        let (group, all) = Box::pin(chosen.stage(tx, &self.groups, &catalog, &mut fields)).await?;
+                        let (group, all) =
+                            Box::pin(chosen.stage(tx, &self.management.groups(), &catalog, &mut fields)).await?;
                         (Some(group), all)
                     }
                     None => (None, Arc::clone(catalog.groups())),
@@ -158,7 +144,7 @@ impl ApplicationService {
 
                 let application =
                     fields.create(id.clone(), Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
-                let application = application.map_err(AdminRefusal::InvalidApplication)?;
+                let application = application.map_err(ManagementRefusal::InvalidApplication)?;
                 let stored = self.check_application(&catalog, &groups, &application, None)?;
                 let need_passkey = self.need_passkey(&application, &groups).await?;
 
@@ -178,12 +164,12 @@ impl ApplicationService {
     /// Fails in the same cases as `change`, except that the admin only needs permission to read accounts.
     pub async fn preview_change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.refresh().await?;
+        let catalog = self.admin.registry.refresh().await?;
         let current = find_stored(&catalog, application)?;
-        let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
-        let zone = &self.shared.backend.settings.time_zone;
+        let fields = resolve_addresses(&self.admin.repository, fields, self.admin.backend.now()).await?;
+        let zone = &self.admin.backend.settings.time_zone;
         let changed =
-            fields.change(current, self.shared.backend.now(), zone).map_err(AdminRefusal::InvalidApplication)?;
+            fields.change(current, self.admin.backend.now(), zone).map_err(ManagementRefusal::InvalidApplication)?;
         self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
         self.describe_change(&catalog, current, &changed).await
     }
@@ -229,15 +215,15 @@ impl ApplicationService {
 
         self.admin
             .transact(async |tx| {
-                let catalog = self.shared.registry.read(tx).await?;
+                let catalog = self.admin.registry.read(tx).await?;
                 let current = find_stored(&catalog, application)?;
                 if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
-                    return Err(AdminRefusal::ApplicationChanged.into());
+                    return Err(ManagementRefusal::ApplicationChanged.into());
                 }
 
-                let fields = resolve_addresses(&self.shared.repository, fields, self.shared.backend.now()).await?;
-                let zone = &self.shared.backend.settings.time_zone;
-                let changed = fields.change(current, tx.now, zone).map_err(AdminRefusal::InvalidApplication)?;
+                let fields = resolve_addresses(&self.admin.repository, fields, self.admin.backend.now()).await?;
+                let zone = &self.admin.backend.settings.time_zone;
+                let changed = fields.change(current, tx.now, zone).map_err(ManagementRefusal::InvalidApplication)?;
                 let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
 
                 let change =
@@ -264,12 +250,12 @@ impl ApplicationService {
     /// store.
     pub async fn set_icon(&self, application: &str, file: Option<Vec<u8>>) -> Result<()> {
         self.admin.require(ManageApplications)?;
-        let image = file.map(IconImage::new).transpose().map_err(AdminRefusal::InvalidIcon)?;
-        let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>()));
+        let image = file.map(IconImage::new).transpose().map_err(ManagementRefusal::InvalidIcon)?;
+        let icon_id = image.is_some().then(|| HEXLOWER.encode(&self.admin.backend.entropy.id::<[u8; 16]>()));
 
         self.admin
             .transact(async |tx| {
-                let catalog = self.shared.registry.read(tx).await?;
+                let catalog = self.admin.registry.read(tx).await?;
                 let current = find_stored(&catalog, application)?;
                 if current.icon_id == icon_id {
                     return tx.rollback_with(());
@@ -307,11 +293,11 @@ impl ApplicationService {
                 radius.previous_secret = Some(std::mem::replace(&mut radius.secret, secret.clone()));
                 Ok(secret)
             }
-            _ => Err(AdminRefusal::PreviousSecretExists),
+            _ => Err(ManagementRefusal::PreviousSecretExists),
         };
 
         let (changed, secret) = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
-        Ok(self.credentials(&self.shared.registry.last_known(), &changed, Some(secret)))
+        Ok(self.credentials(&self.admin.registry.last_known(), &changed, Some(secret)))
     }
 
     /// Removes an application's previous secret, so that only the current secret works.
@@ -325,7 +311,7 @@ impl ApplicationService {
                 Connection::Radius(radius) => radius.previous_secret.take().map(drop),
                 Connection::ReverseProxy(_) => None,
             };
-            removed.ok_or(AdminRefusal::NoPreviousSecret)
+            removed.ok_or(ManagementRefusal::NoPreviousSecret)
         };
         self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
     }
@@ -334,16 +320,16 @@ impl ApplicationService {
         &self,
         application: &str,
         action: Action,
-        change: impl Fn(&mut Connection) -> Result<T, AdminRefusal> + Sync,
+        change: impl Fn(&mut Connection) -> Result<T, ManagementRefusal> + Sync,
     ) -> Result<(Application, T)> {
         self.admin.require(ManageApplications)?;
 
         self.admin
             .transact(async |tx| {
-                let catalog = self.shared.registry.read(tx).await?;
+                let catalog = self.admin.registry.read(tx).await?;
                 let mut changed = find_stored(&catalog, application)?.clone();
                 if !changed.connection.has_secret() {
-                    return Err(AdminRefusal::NoSecret.into());
+                    return Err(ManagementRefusal::NoSecret.into());
                 }
                 let outcome = change(&mut changed.connection)?;
                 let event = self.application_event(action, &changed);
@@ -363,12 +349,12 @@ impl ApplicationService {
         self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.shared.registry.read(tx).await?;
+                let catalog = self.admin.registry.read(tx).await?;
                 let application = find_stored(&catalog, application)?;
-                self.shared.registry.delete_application(tx, &application.id)?;
+                self.admin.registry.delete_application(tx, &application.id)?;
                 let mut event = self.application_event(Action::ApplicationRemoved, application);
                 event.values = changed_values(Some(application), None);
-                self.shared.audit.stage(tx, event)?;
+                self.admin.audit_log.stage(tx, event)?;
                 Ok(())
             })
             .await
@@ -383,7 +369,7 @@ impl ApplicationService {
     pub async fn rotate_signing_keys(&self, drop_old: bool) -> Result<Timestamp> {
         self.admin.require(ManageApplications)?;
         self.admin.require_assertion_if_needed()?;
-        Ok(self.provider.rotate_keys(drop_old, self.admin.event(Action::SigningKeysRotated)).await?)
+        Ok(self.management.provider.rotate_keys(drop_old, self.admin.event(Action::SigningKeysRotated)).await?)
     }
 
     /// Checks an application against the other applications, the groups and the configuration, and returns it in the
@@ -397,38 +383,38 @@ impl ApplicationService {
         groups: &Groups,
         application: &Application,
         current: Option<&Application>,
-    ) -> Result<Application<GroupId>, AdminRefusal> {
+    ) -> Result<Application<GroupId>, ManagementRefusal> {
         let name = application.audit_name();
         let keeps_name = current.is_some_and(|current| current.audit_name() == name);
         if !keeps_name && catalog.applications().any(|other| other.audit_name() == name) {
-            return Err(AdminRefusal::ApplicationNameTaken);
+            return Err(ManagementRefusal::ApplicationNameTaken);
         }
 
         let known_problems = current.map(|current| catalog.host_problems(current)).unwrap_or_default();
         if let Some((host, problem)) =
             catalog.host_problems(application).into_iter().find(|it| !known_problems.contains(it))
         {
-            return Err(AdminRefusal::InvalidHost { host, problem });
+            return Err(ManagementRefusal::InvalidHost { host, problem });
         }
 
         let was_contested = current.and_then(|current| catalog.contested_radius_client(current));
         if let Some((client, name)) =
             catalog.contested_radius_client(application).filter(|it| Some(it) != was_contested.as_ref())
         {
-            return Err(AdminRefusal::RadiusClientTaken { client, name });
+            return Err(ManagementRefusal::RadiusClientTaken { client, name });
         }
 
         if current.is_none()
             && application.proxy().is_some()
-            && !self.shared.backend.settings.origin.starts_with("https:")
+            && !self.admin.backend.settings.origin.starts_with("https:")
         {
-            return Err(AdminRefusal::ForwardAuthNeedsHttps);
+            return Err(ManagementRefusal::ForwardAuthNeedsHttps);
         }
         // Only the command line may set a local back-channel logout URI. Otherwise an admin could make the portal send
         // POST requests to a service that trusts connections from this machine.
         let new_uri = logout_uri(application).filter(|uri| Some(*uri) != current.and_then(logout_uri));
         if new_uri.is_some_and(is_local_url) && !self.admin.is_command_line() {
-            return Err(AdminRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri));
+            return Err(ManagementRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri));
         }
 
         with_group_ids(groups, application)
@@ -441,8 +427,8 @@ impl ApplicationService {
         event: AuditEvent,
     ) -> Result<()> {
         self.admin.authorise_again(tx).await?;
-        self.shared.registry.put_application(tx, application)?;
-        Ok(self.shared.audit.stage(tx, event)?)
+        self.admin.registry.put_application(tx, application)?;
+        Ok(self.admin.audit_log.stage(tx, event)?)
     }
 
     async fn describe_change(
@@ -459,8 +445,8 @@ impl ApplicationService {
     }
 
     async fn load_view(&self, catalog: &Catalog, application: &Application) -> Result<ApplicationView> {
-        let last_request = self.shared.monitor.last_requests(&[&application.id]).await?.pop().flatten();
-        let addresses = load_named_account_addresses(&self.shared.repository, &[application]).await?;
+        let last_request = self.admin.monitor.last_requests(&[&application.id]).await?.pop().flatten();
+        let addresses = load_named_account_addresses(&self.admin.repository, &[application]).await?;
         Ok(self.view(catalog, application, last_request, &addresses))
     }
 
@@ -483,7 +469,7 @@ impl ApplicationService {
             source: application.source,
             level: application.requirement.level,
             last_request_at: last_request.map(Timestamp::rfc3339),
-            warnings: catalog.warnings(application, &self.shared.backend.settings),
+            warnings: catalog.warnings(application, &self.admin.backend.settings),
             settings: application.into(),
             addresses: named_addresses(application, addresses),
         }
@@ -496,7 +482,7 @@ impl ApplicationService {
     /// Returns a new client secret: 256 random bits in hexadecimal. It has only letters and digits, so that no client
     /// escapes or alters it.
     fn new_client_secret(&self) -> Secret<String> {
-        let bytes = Secret::new([(); 2].map(|()| self.shared.backend.entropy.id::<[u8; 16]>()).concat());
+        let bytes = Secret::new([(); 2].map(|()| self.admin.backend.entropy.id::<[u8; 16]>()).concat());
         Secret::new(HEXLOWER.encode(bytes.expose()))
     }
 
@@ -504,7 +490,7 @@ impl ApplicationService {
     /// a longer secret.
     fn new_shared_secret(&self) -> Secret<String> {
         let mut bytes = zeroize::Zeroizing::new([0; 20]);
-        self.shared.backend.entropy.fill(&mut *bytes);
+        self.admin.backend.entropy.fill(&mut *bytes);
         Secret::new(BASE32_NOPAD.encode(&*bytes))
     }
 
@@ -515,23 +501,26 @@ impl ApplicationService {
         secret: Option<Secret<String>>,
     ) -> ApplicationCredentials {
         let (client_secret, secret) = if application.radius().is_some() { (None, secret) } else { (secret, None) };
-        let client =
-            RegisteredClient { issuer: self.provider.issuer(), id: &application.id, secret: client_secret.as_ref() };
+        let client = RegisteredClient {
+            issuer: self.management.provider.issuer(),
+            id: &application.id,
+            secret: client_secret.as_ref(),
+        };
         let choice = application.openid().and_then(|openid| openid.recipe.as_ref());
         let recipe = choice.and_then(|choice| Recipe::find(&choice.id));
         let setup =
-            recipe.and_then(|recipe| recipe.setup(&application.into(), &self.shared.backend.settings.name, client));
+            recipe.and_then(|recipe| recipe.setup(&application.into(), &self.admin.backend.settings.name, client));
 
         ApplicationCredentials {
             id: application.id.clone(),
-            issuer: application.openid().map(|_| self.provider.issuer().to_owned()),
+            issuer: application.openid().map(|_| self.management.provider.issuer().to_owned()),
             client_id: application.openid().map(|_| application.id.clone()),
             client_secret,
             secret,
             need_passkey: None,
             admin_group: None,
             setup,
-            warnings: catalog.warnings(application, &self.shared.backend.settings),
+            warnings: catalog.warnings(application, &self.admin.backend.settings),
         }
     }
 }
@@ -540,17 +529,17 @@ fn logout_uri(application: &Application) -> Option<&str> {
     application.openid()?.backchannel_logout_uri.as_deref()
 }
 
-fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, AdminRefusal> {
-    let application = catalog.find(text).ok_or(AdminRefusal::NoApplication)?;
-    if application.source == Source::Store { Ok(application) } else { Err(AdminRefusal::ApplicationReadOnly) }
+fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, ManagementRefusal> {
+    let application = catalog.find(text).ok_or(ManagementRefusal::NoApplication)?;
+    if application.source == Source::Store { Ok(application) } else { Err(ManagementRefusal::ApplicationReadOnly) }
 }
 
-fn with_group_ids(groups: &Groups, application: &Application) -> Result<Application<GroupId>, AdminRefusal> {
+fn with_group_ids(groups: &Groups, application: &Application) -> Result<Application<GroupId>, ManagementRefusal> {
     let id = |name: &GroupName| groups.find(name).map(|group| group.id);
     match application.groups().into_iter().find(|name| id(name).is_none()) {
         Some(name) => {
             let field = if application.admits_group(&name) { Field::Who } else { Field::SendGroups };
-            Err(AdminRefusal::UnknownGroup { field, name })
+            Err(AdminRefusal::UnknownGroup { field, name }.into())
         }
         None => Ok(application.map_groups(&id)),
     }

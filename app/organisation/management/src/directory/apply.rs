@@ -2,8 +2,8 @@
 //! Nothing here changes an existing account's address, factors, recovery link or role.
 
 use std::slice;
-use std::sync::Arc;
 
+use postern_admin::Result;
 use postern_applications::Groups;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
@@ -18,36 +18,17 @@ use postern_identity::accounts::{UserEdit, address_factor, address_of, tables, u
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::people::{PersonRow, has_unverified_address};
 
-use crate::management::Management;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
 use postern_admin::Field;
-use postern_admin::InvitationService;
 use postern_admin::privileges;
-use postern_admin::targets::{Targets, account_mut, record_change};
-use postern_admin::{AccountService, require_other_administrator};
-use postern_admin::{AdminError, AdminRefusal, Result};
+use postern_admin::require_other_administrator;
+use postern_admin::targets::{account_mut, record_change};
+use postern_admin::{AdminError, AdminRefusal};
 
 /// Applies the changes of a plan on behalf of one actor: either the directory or an admin.
 #[derive(Clone)]
 pub(super) struct Applier {
     pub(super) admin: Admin,
-    targets: Targets,
-    accounts: AccountService,
-    invitations: InvitationService,
-    shared: Arc<Dependencies>,
-}
-
-impl Management {
-    pub(super) fn applier(&self) -> Applier {
-        Applier {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            accounts: self.accounts(),
-            invitations: self.invitations(),
-            shared: self.shared.clone(),
-        }
-    }
 }
 
 impl Applier {
@@ -68,7 +49,7 @@ impl Applier {
     async fn create_mapped_group(&self, name: &GroupName) -> Result<()> {
         self.admin
             .transact(async |tx| {
-                self.targets.stage_groups(tx, slice::from_ref(name)).await?;
+                self.admin.stage_groups(tx, slice::from_ref(name)).await?;
                 Ok(())
             })
             .await
@@ -106,9 +87,9 @@ impl Applier {
     async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
         self.admin
             .transact(async |tx| {
-                let groups = self.targets.stage_groups(tx, &change.after.groups).await?;
+                let groups = self.admin.stage_groups(tx, &change.after.groups).await?;
                 let mut edit = match change.account {
-                    Some(account) => self.targets.edit(tx, account.id).await?,
+                    Some(account) => self.admin.edit(tx, account.id).await?,
                     None => self.create_joiner(tx, change).await?,
                 };
                 self.check_planned_for(change, &edit.user, &groups.all)?;
@@ -118,7 +99,7 @@ impl Applier {
                     && invites
                     && let Some(invitation) = edit.user.invitation().copied()
                 {
-                    self.invitations.send_invitation(tx, &mut edit, invitation, &groups.all, None).await?;
+                    self.admin.invitations().send_invitation(tx, &mut edit, invitation, &groups.all, None).await?;
                 }
 
                 self.admin.save(tx, edit).await?;
@@ -141,20 +122,20 @@ impl Applier {
     async fn commit_login_name(&self, change: &LoginNameChange) -> Result<()> {
         let LoginNameChange { person, name, is_dropped, .. } = change;
         let account = person.account.as_ref().or(person.address.as_ref()).ok_or(AdminRefusal::NoAccount)?;
-        let id = self.targets.find_id(account).await?;
+        let id = self.admin.find_id(account).await?;
 
         self.admin
             .transact(async |tx| {
                 // A leaver keeps their login name until somebody else is given it, so first take the name from its
                 // current holder.
                 if !is_dropped
-                    && let Some(holder) = tx.get(&tables::login_name(&self.shared.backend.lookup, name)).await?
-                    && let Some(edit) = self.shared.editor.edit(tx, holder).await?
+                    && let Some(holder) = tx.get(&tables::login_name(&self.admin.backend.lookup, name)).await?
+                    && let Some(edit) = self.admin.editor.edit(tx, holder).await?
                 {
                     self.drop_login_name(tx, edit, name).await?;
                 }
 
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 if account_mut(&mut edit.user)?.organisation.source_entry().is_none_or(|entry| entry.id != person.entry)
                 {
                     return Err(AdminRefusal::ChangedSincePreview.into());
@@ -175,7 +156,7 @@ impl Applier {
         link.give_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameGiven).detail(name);
-        self.targets.save(tx, edit, event.into()).await
+        self.admin.save_change(tx, edit, event.into()).await
     }
 
     async fn drop_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
@@ -184,7 +165,7 @@ impl Applier {
         link.drop_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameDropped).detail(name);
-        self.targets.save(tx, edit, event.into()).await
+        self.admin.save_change(tx, edit, event.into()).await
     }
 
     /// Creates an account in `tx` for a person who is new in the directory. Nobody can sign in to the account until its
@@ -192,13 +173,13 @@ impl Applier {
     async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
         self.admin.authorise_again(tx).await?;
         let address = change.after.address.as_ref().ok_or(AdminRefusal::Invalid(Field::Address))?;
-        let id = self.shared.backend.entropy.id();
-        let user_name = user_names::generate_from(&self.shared.backend, tx, id, change.user_name.as_deref()).await?;
+        let id = self.admin.backend.entropy.id();
+        let user_name = user_names::generate_from(&self.admin.backend, tx, id, change.user_name.as_deref()).await?;
         let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);
         account.invitation = Some(PendingInvitation::unsent(tx.now));
-        let mut edit = self.shared.editor.create(tx, id);
+        let mut edit = self.admin.editor.create(tx, id);
         edit.user.account = Some(account);
-        let email = address_factor(address, self.shared.backend.entropy.id(), tx.now);
+        let email = address_factor(address, self.admin.backend.entropy.id(), tx.now);
         // Leave `last_used_at` unset, because nobody has proved yet that they can read this mailbox.
         edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
         Ok(edit)
@@ -281,7 +262,7 @@ impl Applier {
                 // that, but it skips accounts that the directory has disabled.
                 assurance::disable(&mut edit.user, tx.now);
             } else {
-                self.accounts.resume_if_enabled(tx, edit).await?;
+                self.admin.accounts().resume_if_enabled(tx, edit).await?;
                 events.push(self.admin.event(Action::AccountEnabled));
             }
         } else if !is_enabled && disabled_at.is_none() {
@@ -304,7 +285,7 @@ impl Applier {
             require_other_administrator(tx, edit).await?;
         }
         assurance::disable_by_directory(&mut edit.user, tx.now);
-        Ok(self.shared.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
+        Ok(self.admin.key_owners.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
     }
 
     /// Returns whether a change enables an account that the directory had disabled. Fails if that would restore rights
@@ -316,14 +297,14 @@ impl Applier {
             return Ok(false);
         }
         if change.is_resolution {
-            self.accounts.check_may_enable(edit).await?;
+            self.admin.accounts().check_may_enable(edit).await?;
             return Ok(true);
         }
         if change.kind() != ChangeKind::Enable {
             return Ok(false);
         }
 
-        let catalog = self.shared.registry.refresh().await?;
+        let catalog = self.admin.registry.refresh().await?;
         let row = PersonRow::of(&edit.user).ok_or(AdminRefusal::NoAccount)?;
         if privileges::exceed_directory(&catalog, edit.id, &row) {
             return Err(AdminRefusal::ChangedSincePreview.into());

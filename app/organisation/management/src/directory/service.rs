@@ -1,8 +1,8 @@
 //! The state of the directory, and the link between an account and its entry.
 
 use std::collections::HashSet;
-use std::sync::Arc;
 
+use crate::error::{ManagementRefusal, Result};
 use postern_core::model::Permission::ReadAccounts;
 use postern_directory::DirectorySync;
 use postern_directory::{DirectorySettings, DirectoryStatus, Report};
@@ -16,10 +16,8 @@ use crate::management::Management;
 use postern_admin::AccountAction;
 use postern_admin::AccountRef;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
 use postern_admin::admin::Identity;
-use postern_admin::targets::{Targets, account_mut};
-use postern_admin::{AdminRefusal, Result};
+use postern_admin::targets::account_mut;
 
 /// The state of the directory runs, and their latest plan.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -33,33 +31,22 @@ pub struct DirectoryDetails {
 #[derive(Clone)]
 pub struct DirectoryService {
     pub(super) admin: Admin,
-    pub(super) targets: Targets,
-    pub(super) shared: Arc<Dependencies>,
-    /// Applies the changes that the admin has decided on, such as resolving a conflict. The audit log names the admin
-    /// as their actor.
-    pub(super) as_admin: Arc<Applier>,
-    /// Applies all other changes. The audit log names the directory as their actor.
-    pub(super) as_directory: Arc<Applier>,
     pub(super) sync: DirectorySync,
 }
 
 impl Management {
     /// Returns the use cases for the directory.
     pub fn directory(&self) -> DirectoryService {
-        DirectoryService {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            shared: self.shared.clone(),
-            sync: self.sync.clone(),
-            as_admin: Arc::new(self.applier()),
-            as_directory: Arc::new(
-                self.clone().map(|it| it.acting_as(Identity::unrestricted(ActorKind::Directory, None))).applier(),
-            ),
-        }
+        DirectoryService { admin: self.admin.clone(), sync: self.sync.clone() }
     }
 }
 
 impl DirectoryService {
+    /// Applies the changes that the admin has not decided on. The audit log names the directory as their actor.
+    pub(super) fn as_directory(&self) -> Applier {
+        Applier { admin: self.admin.acting_as(Identity::unrestricted(ActorKind::Directory, None)) }
+    }
+
     /// Returns the settings of the directory, or `None` if the portal has none.
     pub fn settings(&self) -> Option<&DirectorySettings> {
         self.sync.settings()
@@ -88,7 +75,7 @@ impl DirectoryService {
     /// # Errors
     /// `NoDirectory`. Fails if the admin may not read accounts.
     pub async fn details(&self) -> Result<DirectoryDetails> {
-        let status = self.status().await?.ok_or(AdminRefusal::NoDirectory)?;
+        let status = self.status().await?.ok_or(ManagementRefusal::NoDirectory)?;
         Ok(DirectoryDetails { status, report: self.report().await? })
     }
 
@@ -99,7 +86,7 @@ impl DirectoryService {
     pub async fn linked_accounts(&self) -> Result<usize> {
         self.admin.require(ReadAccounts)?;
         let mut count = 0;
-        self.shared.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
+        self.admin.people.for_each(|_, row| count += usize::from(row.entry.is_some())).await?;
         Ok(count)
     }
 
@@ -118,7 +105,7 @@ impl DirectoryService {
             addresses.extend(address.cloned());
             names.extend(row.principal_name.clone().zip(address.cloned()));
         };
-        self.shared.people.for_each(add).await?;
+        self.admin.people.for_each(add).await?;
 
         names.retain(|(name, holder)| name != holder && addresses.contains(name));
         Ok(names)
@@ -133,13 +120,15 @@ impl DirectoryService {
     /// entry, so that may ask for a step-up, and fails with `NotWithToken` for an admin token. Also fails if the
     /// account is not found, or the admin may not change it.
     pub async fn unlink(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::Unlink, account).await?.id;
-        self.targets
-            .update_account(id, |edit| {
+        let id = self.admin.find_for(AccountAction::Unlink, account).await?.id;
+        self.admin
+            .transact(async |tx| {
+                let mut edit = self.admin.edit(tx, id).await?;
                 let account = account_mut(&mut edit.user)?;
                 account.disabled_at = account.disabled_since();
-                let link = account.organisation.directory.take().ok_or(AdminRefusal::NotLinked)?;
-                Ok(self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn).into())
+                let link = account.organisation.directory.take().ok_or(ManagementRefusal::NotLinked)?;
+                let event = self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn);
+                Ok(self.admin.save_change(tx, edit, event.into()).await?)
             })
             .await
     }

@@ -1,5 +1,6 @@
 //! Asks people by email to add a second factor or a passkey.
 
+use crate::error::{ManagementRefusal, Result};
 use postern_core::model::{Refusal, Timestamp, User};
 use postern_core::rules::level;
 use postern_identity::accounts::{address_of, stage_queued_email};
@@ -10,8 +11,8 @@ use postern_identity::{email, i18n};
 use super::service::EmailService;
 use postern_admin::AccountAction;
 use postern_admin::AccountRef;
+use postern_admin::AdminRefusal;
 use postern_admin::targets::account_mut;
-use postern_admin::{AdminRefusal, Result};
 
 /// The content of a reminder email: which kind of factor the person should add, and which application needs it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,22 +43,22 @@ impl EmailService {
     /// # Errors
     /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
     /// Also fails if the portal sends no emails.
-    pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), AdminRefusal> {
-        if user.is_disabled_or_ended(self.shared.backend.now()) {
+    pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), ManagementRefusal> {
+        if user.is_disabled_or_ended(self.admin.backend.now()) {
             return Err(Refusal::AccountDisabled.into());
         }
         if user.is_invited() {
-            return Err(AdminRefusal::NeverSignedIn);
+            return Err(ManagementRefusal::NeverSignedIn);
         }
         if strongest_factor(user).number() >= reminder.level {
-            return Err(AdminRefusal::NoReminderNeeded);
+            return Err(ManagementRefusal::NoReminderNeeded);
         }
         let has_window = reminder.follows_new_window && self.admin.is_trial();
-        if !has_window && self.shared.policy.has_missed_enrolment(user, self.shared.backend.now()) {
-            return Err(AdminRefusal::EnrolmentMissed);
+        if !has_window && self.admin.policy.has_missed_enrolment(user, self.admin.backend.now()) {
+            return Err(ManagementRefusal::EnrolmentMissed);
         }
-        if self.shared.backend.settings.holds_emails {
-            return Err(AdminRefusal::EmailsHeld);
+        if self.admin.backend.settings.holds_emails {
+            return Err(ManagementRefusal::EmailsHeld);
         }
         Ok(())
     }
@@ -71,17 +72,17 @@ impl EmailService {
     /// `TooManyEmails` and [`Refusal::AccountDisabled`]. Also fails if the account is not found, or the admin may not
     /// change it.
     pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::Remind, account).await?.id;
-        let catalog = self.shared.registry.current().await?;
+        let id = self.admin.find_for(AccountAction::Remind, account).await?.id;
+        let catalog = self.admin.registry.current().await?;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 self.check_reminder(&edit.user, reminder)?;
                 let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
 
                 if !tx.is_retry() {
-                    self.targets.count_email_to(&address).await?;
+                    self.admin.count_email_to(&address).await?;
                 }
                 let mut event = self.admin.event(Action::ReminderSent).address(&address);
                 if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
@@ -91,10 +92,10 @@ impl EmailService {
                 let needed_by = reminder.application.as_deref().map(|application| (application, reminder.starts_at));
                 let to = email::Person::new(&edit.user, address);
                 let render =
-                    || email::reminder(self.shared.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
+                    || email::reminder(self.admin.emails.sender(), to, reminder.needs_passkey(), needed_by, tx.now);
                 let email = i18n::with_language(account_mut(&mut edit.user)?.language, render);
                 stage_queued_email(tx, id, &email)?;
-                self.shared.emails.stage(tx, email)?;
+                self.admin.emails.stage(tx, email)?;
 
                 // Store only the audit event, because a reminder does not change the account.
                 edit.effects.audit.push(event.about(id, &edit.user));

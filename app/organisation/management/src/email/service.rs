@@ -1,8 +1,8 @@
 //! The state of the mail server, and test emails.
 
-use std::sync::Arc;
 use std::time::Duration;
 
+use crate::error::{ManagementRefusal, Result};
 use data_encoding::HEXLOWER;
 use postern_core::engine::InternalError;
 use postern_core::metrics;
@@ -16,9 +16,6 @@ use postern_identity::i18n;
 use super::tables;
 use crate::management::Management;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
-use postern_admin::targets::Targets;
-use postern_admin::{AdminRefusal, Result};
 
 /// The rate limit on the test emails of one admin.
 const TEST_EMAILS: Window = Window::new(10, Duration::from_mins(10));
@@ -39,14 +36,12 @@ pub struct MailStatus {
 #[derive(Clone)]
 pub struct EmailService {
     pub(super) admin: Admin,
-    pub(super) targets: Targets,
-    pub(super) shared: Arc<Dependencies>,
 }
 
 impl Management {
     /// Returns the use cases for test emails and reminders.
     pub fn email(&self) -> EmailService {
-        EmailService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
+        EmailService { admin: self.admin.clone() }
     }
 }
 
@@ -58,8 +53,8 @@ impl EmailService {
     /// Fails if the admin may not read accounts.
     pub async fn status(&self) -> Result<MailStatus> {
         self.admin.require(ReadAccounts)?;
-        let tested_at = InternalError::skip_unreadable(self.shared.backend.get(&tables::email_tested()).await)?;
-        Ok(MailStatus { last_sent_at: self.shared.emails.last_sent_at().await?, tested_at })
+        let tested_at = InternalError::skip_unreadable(self.admin.backend.get(&tables::email_tested()).await)?;
+        Ok(MailStatus { last_sent_at: self.admin.emails.last_sent_at().await?, tested_at })
     }
 
     /// Sends a test email without going through the queue, and waits for the mail server's reply. If an account has the
@@ -72,11 +67,11 @@ impl EmailService {
     /// in 10 minutes. Also fails if the admin lacks `accounts:support`.
     pub async fn send_test(&self, mailer: &dyn Mailer, to: &EmailAddress, session: Option<&Session>) -> Result<()> {
         self.admin.require(SupportAccounts)?;
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         let counter = tables::test_emails(self.admin.actor().id);
-        let count = self.shared.backend.count(&counter, &TEST_EMAILS, now).await?;
-        count.or_refuse(|until| AdminRefusal::TooManyTestEmails { until })?;
-        let found = self.shared.repository.find_by_address(to, now).await?;
+        let count = self.admin.backend.count(&counter, &TEST_EMAILS, now).await?;
+        count.or_refuse(|until| ManagementRefusal::TooManyTestEmails { until })?;
+        let found = self.admin.repository.find_by_address(to, now).await?;
         let stored_spelling = found.as_ref().and_then(|found| address_of(&found.user).ok().flatten());
         let to = stored_spelling.as_ref().unwrap_or(to);
         let subject = found.as_ref().and_then(|found| AuditSubject::new(found.id, &found.user));
@@ -84,12 +79,12 @@ impl EmailService {
 
         let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
         let email = i18n::with_language(language, || {
-            postern_identity::email::test(self.shared.emails.sender(), to.clone(), now)
+            postern_identity::email::test(self.admin.emails.sender(), to.clone(), now)
         });
         let (requested_by, session_expires_at) = session.map(|session| (session.handle, session.expires_at)).unzip();
         // The email expires at once, because a test email is never retried.
         let email = Email { requested_by, session_expires_at, expires_at: now, ..email };
-        let id = HEXLOWER.encode(&self.shared.backend.entropy.id::<[u8; 16]>());
+        let id = HEXLOWER.encode(&self.admin.backend.entropy.id::<[u8; 16]>());
         let result = mailer.deliver(&email, &id).await;
         let event = match &result {
             Ok(()) => self.admin.event(Action::TestEmailSent),
@@ -101,16 +96,16 @@ impl EmailService {
         // Ignore a failure to record the delivery, so that the admin still sees the result of the test.
         metrics::best_effort(
             "audit event",
-            self.shared.audit.record(AuditEvent { subject, ..event.address(to) }).await,
+            self.admin.audit_log.record(AuditEvent { subject, ..event.address(to) }).await,
         );
-        metrics::best_effort("last email", self.shared.editor.record_delivery(&email, result.as_ref().copied()).await);
-        result.map_err(|error| AdminRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
+        metrics::best_effort("last email", self.admin.editor.record_delivery(&email, result.as_ref().copied()).await);
+        result.map_err(|error| ManagementRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
         metrics::best_effort("passed test email", self.record_passed_test(now).await);
         Ok(())
     }
 
     async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {
-        self.shared.backend.put(&tables::email_tested(), &now, None).await?;
-        self.shared.emails.record_sent().await
+        self.admin.backend.put(&tables::email_tested(), &now, None).await?;
+        self.admin.emails.record_sent().await
     }
 }

@@ -3,6 +3,7 @@
 use std::slice;
 use std::sync::Arc;
 
+use crate::error::{ManagementRefusal, Result};
 use postern_admin::groups::StagedGroups;
 use postern_applications::Groups;
 use postern_core::engine::Transaction;
@@ -13,8 +14,8 @@ use postern_identity::audit::Action;
 use super::service::{GroupService, find_group};
 use postern_admin::AccountAction;
 use postern_admin::AccountRef;
+use postern_admin::AdminRefusal;
 use postern_admin::targets::{account_mut, record_change};
-use postern_admin::{AdminRefusal, Result};
 
 impl GroupService {
     /// Adds an account to a group, and creates the group if it does not exist. Returns whether the group was created,
@@ -55,11 +56,11 @@ impl GroupService {
     /// Applies `change` to the account in one commit, and returns whether a group was created.
     async fn commit_memberships(&self, account: AccountRef<'_>, change: MembershipChange<'_>) -> Result<bool> {
         let action = if change.join.is_empty() { AccountAction::RemoveGroup } else { AccountAction::AddGroup };
-        let id = self.targets.find_for(action, account).await?.id;
+        let id = self.admin.find_for(action, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let StagedGroups { created, all, .. } = self.targets.stage_groups(tx, change.create).await?;
+                let StagedGroups { created, all, .. } = self.admin.stage_groups(tx, change.create).await?;
                 let Some(edit) = self.edit_memberships(tx, id, change, &all).await? else {
                     return tx.rollback_with(false);
                 };
@@ -77,9 +78,9 @@ impl GroupService {
         account: AccountRef<'_>,
         group: &GroupName,
     ) -> Result<Arc<Groups>> {
-        let id = self.targets.find_for(AccountAction::AddGroup, account).await?.id;
+        let id = self.admin.find_for(AccountAction::AddGroup, account).await?.id;
         let group = slice::from_ref(group);
-        let staged = self.targets.stage_groups(tx, group).await?;
+        let staged = self.admin.stage_groups(tx, group).await?;
 
         let change = MembershipChange { create: group, join: group, leave: &[] };
         let Some(edit) = self.edit_memberships(tx, id, change, &staged.all).await? else { return Ok(staged.all) };
@@ -96,7 +97,7 @@ impl GroupService {
         change: MembershipChange<'_>,
         groups: &Groups,
     ) -> Result<Option<UserEdit<'_>>> {
-        let mut edit = self.targets.edit(tx, id).await?;
+        let mut edit = self.admin.edit(tx, id).await?;
         let changes = change.apply(account_mut(&mut edit.user)?, groups)?;
         if changes.is_empty() {
             return Ok(None);
@@ -120,10 +121,14 @@ struct MembershipChange<'a> {
 
 impl MembershipChange<'_> {
     /// Changes an account's groups, and returns those that it has left and joined.
-    fn apply<'g>(self, account: &mut Account, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, AdminRefusal> {
+    fn apply<'g>(
+        self,
+        account: &mut Account,
+        groups: &'g Groups,
+    ) -> Result<Vec<(Action, &'g Group)>, ManagementRefusal> {
         let mut leaving = self.leave.iter().filter_map(|name| groups.find(name));
         if let Some(group) = leaving.find(|group| account.organisation.has_group_from_directory(group.id)) {
-            return Err(AdminRefusal::GroupFromDirectory(group.name.clone()));
+            return Err(ManagementRefusal::GroupFromDirectory(group.name.clone()));
         }
 
         let ids = &mut account.organisation.groups;
@@ -144,7 +149,7 @@ impl MembershipChange<'_> {
                 continue;
             }
             if ids.len() >= MAX_MEMBERSHIPS {
-                return Err(AdminRefusal::TooManyMemberships);
+                return Err(AdminRefusal::TooManyMemberships.into());
             }
             ids.push(group.id);
             changes.push((Action::GroupJoined, group));

@@ -1,8 +1,8 @@
 //! Creating, renaming and deleting groups.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
+use crate::error::{ManagementRefusal, Result};
 use postern_admin::groups::check_available;
 use postern_applications::rules::{Requirement, Rule};
 use postern_applications::{Application, Catalog, Groups, Source};
@@ -14,30 +14,21 @@ use postern_identity::audit::{Action, detail};
 use super::views::{GroupApplication, GroupDetails, GroupFields, GroupView};
 use crate::management::Management;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
+use postern_admin::AdminRefusal;
 use postern_admin::Field;
-use postern_admin::limits::MAX_GROUPS;
-use postern_admin::targets::Targets;
-use postern_admin::{AdminRefusal, Result};
+use postern_admin::groups::MAX_GROUPS;
 
 /// Manages groups and their members.
 #[derive(Clone)]
 pub struct GroupService {
     pub(super) admin: Admin,
-    pub(super) targets: Targets,
-    pub(super) shared: Arc<Dependencies>,
     sync: DirectorySync,
 }
 
 impl Management {
     /// Returns the use cases for groups.
     pub fn groups(&self) -> GroupService {
-        GroupService {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            shared: self.shared.clone(),
-            sync: self.sync.clone(),
-        }
+        GroupService { admin: self.admin.clone(), sync: self.sync.clone() }
     }
 }
 
@@ -48,8 +39,8 @@ impl GroupService {
     /// Fails if the admin may not read accounts.
     pub async fn list(&self) -> Result<Vec<GroupView>> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.refresh().await?;
-        let members = self.shared.people.group_sizes().await?;
+        let catalog = self.admin.registry.refresh().await?;
+        let members = self.admin.people.group_sizes().await?;
         let applications = applications_by_group(&catalog);
 
         let view = |group: &Group| {
@@ -64,7 +55,7 @@ impl GroupService {
     /// Fails if the admin may not read accounts.
     pub async fn names(&self) -> Result<Vec<String>> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
         Ok(catalog.groups().iter().map(|group| group.name.to_string()).collect())
     }
 
@@ -74,9 +65,10 @@ impl GroupService {
     /// Fails if the admin may not read accounts, or there is no such group.
     pub async fn get(&self, id: &str) -> Result<GroupDetails> {
         self.admin.require(ReadAccounts)?;
-        let catalog = self.shared.registry.refresh().await?;
+        let catalog = self.admin.registry.refresh().await?;
         let id = id.parse::<GroupId>().ok();
-        let group = catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(AdminRefusal::UnknownGroupId)?;
+        let group =
+            catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(ManagementRefusal::UnknownGroupId)?;
         let applications = applications_by_group(&catalog).remove(&group.name).unwrap_or_default();
         let applications = applications.into_iter().map(|it| GroupApplication::new(it, &group.name)).collect();
         Ok(GroupDetails {
@@ -94,13 +86,13 @@ impl GroupService {
     pub async fn create(&self, fields: &GroupFields) -> Result<GroupView> {
         self.admin.require(ManageAccounts)?;
         let name = fields.name()?.ok_or(AdminRefusal::Invalid(Field::Name))?;
-        let group = Group { id: self.shared.backend.entropy.id(), name, description: fields.description(None)? };
+        let group = Group { id: self.admin.backend.entropy.id(), name, description: fields.description(None)? };
 
         self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.shared.registry.read(tx).await?;
-                self.targets.stage_new_group(tx, catalog.groups(), &group)?;
+                let catalog = self.admin.registry.read(tx).await?;
+                self.admin.stage_new_group(tx, catalog.groups(), &group)?;
                 Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)))
             })
             .await
@@ -118,7 +110,7 @@ impl GroupService {
         self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.shared.registry.read(tx).await?;
+                let catalog = self.admin.registry.read(tx).await?;
                 let current = find_group(catalog.groups(), group)?;
 
                 let name = fields.name()?.unwrap_or_else(|| current.name.clone());
@@ -136,14 +128,14 @@ impl GroupService {
                     Group { id: current.id, name, description: fields.description(current.description.clone())? };
                 let before = self.group_view(&catalog, current).await?;
 
-                self.shared.registry.put_group(tx, &changed)?;
+                self.admin.registry.put_group(tx, &changed)?;
                 let event = self
                     .admin
                     .event(Action::GroupChanged)
                     .detail(detail)
                     .change("name", Some(current.name.as_str()), Some(changed.name.as_str()))
                     .change("description", current.description.as_deref(), changed.description.as_deref());
-                self.shared.audit.stage(tx, event)?;
+                self.admin.audit_log.stage(tx, event)?;
                 Ok(GroupView { name: changed.name.into(), description: changed.description, ..before })
             })
             .await
@@ -159,17 +151,17 @@ impl GroupService {
         self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let catalog = self.shared.registry.read(tx).await?;
+                let catalog = self.admin.registry.read(tx).await?;
                 let group = find_group(catalog.groups(), group)?;
 
                 let view = self.group_view(&catalog, group).await?;
                 self.check_not_in_file(&catalog, &group.name)?;
                 if !view.applications.is_empty() {
-                    return Err(AdminRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
+                    return Err(ManagementRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
                 }
 
-                self.shared.registry.delete_group(tx, group.id)?;
-                self.shared.audit.stage(tx, self.admin.event(Action::GroupDeleted).detail(&group.name))?;
+                self.admin.registry.delete_group(tx, group.id)?;
+                self.admin.audit_log.stage(tx, self.admin.event(Action::GroupDeleted).detail(&group.name))?;
                 Ok(view)
             })
             .await
@@ -188,16 +180,16 @@ impl GroupService {
 
     /// Fails if a configuration file uses the group name. Files refer to groups by name, so renaming or deleting the
     /// group would change whom a rule admits, or which group the directory fills.
-    fn check_not_in_file(&self, catalog: &Catalog, name: &GroupName) -> Result<(), AdminRefusal> {
+    fn check_not_in_file(&self, catalog: &Catalog, name: &GroupName) -> Result<(), ManagementRefusal> {
         let in_rules = catalog.gate().rules.iter().filter_map(Rule::requirement).flat_map(Requirement::groups);
         let declared = catalog.applications().filter(|application| application.source != Source::Store);
         let is_named = in_rules.cloned().chain(declared.flat_map(Application::groups)).any(|group| group == *name);
         let is_mapped = self.sync.mapping(name).is_some();
-        if is_named || is_mapped { Err(AdminRefusal::GroupInFile(name.clone())) } else { Ok(()) }
+        if is_named || is_mapped { Err(ManagementRefusal::GroupInFile(name.clone())) } else { Ok(()) }
     }
 
     async fn group_view(&self, catalog: &Catalog, group: &Group) -> Result<GroupView> {
-        let members = self.shared.people.group_sizes().await?.get(&group.id).copied().unwrap_or_default();
+        let members = self.admin.people.group_sizes().await?.get(&group.id).copied().unwrap_or_default();
         Ok(self.describe_group(group, members, &applications_by_group(catalog)))
     }
 
@@ -228,6 +220,6 @@ fn applications_by_group(catalog: &Catalog) -> BTreeMap<GroupName, Vec<&Applicat
     applications
 }
 
-pub(super) fn find_group<'g>(groups: &'g Groups, name: &GroupName) -> Result<&'g Group, AdminRefusal> {
-    groups.find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))
+pub(super) fn find_group<'g>(groups: &'g Groups, name: &GroupName) -> Result<&'g Group, ManagementRefusal> {
+    groups.find(name).ok_or_else(|| ManagementRefusal::NoGroup(name.clone()))
 }

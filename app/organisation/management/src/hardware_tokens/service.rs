@@ -1,8 +1,8 @@
 //! Imports hardware tokens, and assigns them to accounts.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
+use crate::error::{ManagementRefusal, Result};
 use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::factor::hotp;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
@@ -23,9 +23,8 @@ use crate::management::Management;
 use postern_admin::AccountAction;
 use postern_admin::AccountRef;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
-use postern_admin::targets::{Change, Targets, account_mut};
-use postern_admin::{AdminRefusal, Interruption, Result};
+use postern_admin::targets::{Change, account_mut};
+use postern_admin::{AdminRefusal, Interruption};
 
 /// The number of tokens on a page.
 const PAGE_SIZE: usize = 100;
@@ -55,20 +54,13 @@ impl TokenFilter {
 #[derive(Clone)]
 pub struct HardwareTokenService {
     admin: Admin,
-    targets: Targets,
-    shared: Arc<Dependencies>,
     inventory: HardwareTokens,
 }
 
 impl Management {
     /// Returns the use cases for hardware tokens.
     pub fn hardware_tokens(&self) -> HardwareTokenService {
-        HardwareTokenService {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            shared: self.shared.clone(),
-            inventory: self.inventory.clone(),
-        }
+        HardwareTokenService { admin: self.admin.clone(), inventory: self.inventory.clone() }
     }
 }
 
@@ -90,10 +82,10 @@ impl HardwareTokenService {
     pub async fn read_file(&self, file: Secret<String>, password: Secret<String>) -> Result<SeedFile> {
         self.admin.require(ManageAccounts)?;
         let language = i18n::current();
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
-        Ok(self.shared.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?)
+        Ok(self.admin.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?)
     }
 
     /// Adds tokens to the inventory. Nothing is written unless all of them are valid.
@@ -119,11 +111,11 @@ impl HardwareTokenService {
         let mut new_tokens = Vec::new();
 
         for token in tokens {
-            let seed_key = tables::seed(&self.shared.backend.lookup, &token.state);
-            let seed_owner = self.shared.backend.get(&seed_key).await?;
+            let seed_key = tables::seed(&self.admin.backend.lookup, &token.state);
+            let seed_owner = self.admin.backend.get(&seed_key).await?;
             let known = self.inventory.load(&token.serial).await?;
             let has_same_seed =
-                known.as_ref().is_some_and(|known| tables::seed(&self.shared.backend.lookup, &known.state) == seed_key);
+                known.as_ref().is_some_and(|known| tables::seed(&self.admin.backend.lookup, &known.state) == seed_key);
 
             if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.untyped()) {
                 problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
@@ -154,8 +146,8 @@ impl HardwareTokenService {
     }
 
     /// Stores one token. Fails with `Contended` if a concurrent import has taken its seed or its serial number.
-    async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> Result<()> {
-        let seed_key = tables::seed(&self.shared.backend.lookup, &state);
+    async fn add_token(&self, TokenSeed { serial, state }: TokenSeed) -> postern_admin::Result<()> {
+        let seed_key = tables::seed(&self.admin.backend.lookup, &state);
         let key = tables::token(&serial);
         let record = InventoryRecord { serial: serial.clone(), state, was_used: false, user: None };
 
@@ -168,7 +160,7 @@ impl HardwareTokenService {
                 }
                 tx.put(&seed_key, &serial, None)?;
                 tx.put(&key, &record, None)?;
-                Ok(self.shared.audit.stage(tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?)
+                Ok(self.admin.audit_log.stage(tx, self.admin.event(Action::HardwareTokenImported).detail(&serial))?)
             })
             .await
     }
@@ -184,7 +176,7 @@ impl HardwareTokenService {
     pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
         self.admin.require(SupportAccounts)?;
         let target = match account {
-            Some(account) => Some(self.targets.find_for(AccountAction::AssignToken, account).await?.id),
+            Some(account) => Some(self.admin.find_for(AccountAction::AssignToken, account).await?.id),
             None => None,
         };
         self.move_token(serial, target, |_| Ok(())).await
@@ -196,8 +188,9 @@ impl HardwareTokenService {
     ///
     /// Also fails with `HardwareTokenAssigned` if somebody has the token.
     pub async fn assign_free(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
-        let target = self.targets.find_for(AccountAction::AssignToken, account).await?.id;
-        let check = |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(AdminRefusal::HardwareTokenAssigned));
+        let target = self.admin.find_for(AccountAction::AssignToken, account).await?.id;
+        let check =
+            |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(ManagementRefusal::HardwareTokenAssigned));
         self.move_token(serial, Some(target), check).await
     }
 
@@ -207,8 +200,8 @@ impl HardwareTokenService {
     ///
     /// Fails with `NotAssignee` if the account does not have the token, and in the same cases as [`Self::assign`].
     pub async fn take_back(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
-        let expected = self.targets.find_target(SupportAccounts, account).await?.id;
-        let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(AdminRefusal::NotAssignee) };
+        let expected = self.admin.find_target(SupportAccounts, account).await?.id;
+        let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(ManagementRefusal::NotAssignee) };
         self.move_token(serial, None, check).await
     }
 
@@ -218,14 +211,14 @@ impl HardwareTokenService {
         &self,
         serial: &str,
         target: Option<UserId>,
-        check: impl Fn(Option<UserId>) -> Result<(), AdminRefusal> + Sync,
+        check: impl Fn(Option<UserId>) -> Result<(), ManagementRefusal> + Sync,
     ) -> Result<()> {
         let key = tables::token(serial);
 
         self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                let record = tx.get(&key).await?.ok_or(ManagementRefusal::NoHardwareToken)?;
                 check(assignee(tx, &record).await?)?;
 
                 if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
@@ -236,7 +229,7 @@ impl HardwareTokenService {
                 }
 
                 // Read again, because taking the token back has updated its state.
-                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                let record = tx.get(&key).await?.ok_or(ManagementRefusal::NoHardwareToken)?;
                 tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
                 Ok(())
             })
@@ -245,7 +238,7 @@ impl HardwareTokenService {
 
     async fn take_token_from(&self, tx: &mut Transaction<'_>, id: UserId, serial: &str) -> Result<()> {
         // Do nothing if the account no longer exists. That can happen after a backup has been restored.
-        let Some(mut edit) = self.shared.editor.edit(tx, id).await? else { return Ok(()) };
+        let Some(mut edit) = self.admin.editor.edit(tx, id).await? else { return Ok(()) };
         self.admin.check_target(&edit.user)?;
         let notification =
             HardwareTokens::take_back(tx, &mut edit.user, serial).await?.map(AccountChange::FactorRemoved);
@@ -254,12 +247,12 @@ impl HardwareTokenService {
         }
 
         let event = self.admin.event(Action::HardwareTokenWithdrawn).detail(serial);
-        self.targets.save(tx, edit, Change { event, notification }).await
+        Ok(self.admin.save_change(tx, edit, Change { event, notification }).await?)
     }
 
     async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, token: &InventoryRecord) -> Result<()> {
         let serial = token.serial.as_str();
-        let mut edit = self.targets.edit(tx, id).await?;
+        let mut edit = self.admin.edit(tx, id).await?;
         if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
@@ -268,15 +261,16 @@ impl HardwareTokenService {
         let tokens = &mut account_mut(&mut edit.user)?.organisation.hardware_tokens;
         if tokens.iter().all(|token| token.serial != serial) {
             if tokens.len() >= MAX_ASSIGNED {
-                return Err(AdminRefusal::TooManyHardwareTokens.into());
+                return Err(ManagementRefusal::TooManyHardwareTokens.into());
             }
             if !has_room {
-                return Err(AdminRefusal::NoRoomForToken.into());
+                return Err(ManagementRefusal::NoRoomForToken.into());
             }
-            let factor = self.shared.backend.entropy.id();
+            let factor = self.admin.backend.entropy.id();
             tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state: Secret::new(Vec::new()) });
         }
-        self.targets.save(tx, edit, self.targets.notified_change(AccountChange::TokenAssigned(serial.to_owned()))).await
+        let change = self.admin.notified_change(AccountChange::TokenAssigned(serial.to_owned()));
+        Ok(self.admin.save_change(tx, edit, change).await?)
     }
 
     /// Deletes an unassigned token and its seed. If the token was ever used, a hash of its seed is kept so that it
@@ -292,12 +286,12 @@ impl HardwareTokenService {
         self.admin
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
-                let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+                let record = tx.get(&key).await?.ok_or(ManagementRefusal::NoHardwareToken)?;
                 if assignee(tx, &record).await?.is_some() {
-                    return Err(AdminRefusal::HardwareTokenAssigned.into());
+                    return Err(ManagementRefusal::HardwareTokenAssigned.into());
                 }
 
-                let seed_key = tables::seed(&self.shared.backend.lookup, &record.state);
+                let seed_key = tables::seed(&self.admin.backend.lookup, &record.state);
                 if is_replaceable(&record) {
                     tx.delete(&seed_key);
                 } else {
@@ -305,7 +299,7 @@ impl HardwareTokenService {
                 }
                 tx.delete(&key);
 
-                self.shared.audit.stage(tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
+                self.admin.audit_log.stage(tx, self.admin.event(Action::HardwareTokenDeleted).detail(serial))?;
                 Ok(())
             })
             .await
@@ -318,8 +312,8 @@ impl HardwareTokenService {
     /// Fails if the admin may not read accounts, or there is no such token.
     pub async fn get(&self, serial: &str) -> Result<InventoryToken> {
         self.admin.require(ReadAccounts)?;
-        let record = self.inventory.load(serial).await?.ok_or(AdminRefusal::NoHardwareToken)?;
-        let accounts = self.shared.repository.load_accounts(record.user.as_slice()).await?;
+        let record = self.inventory.load(serial).await?.ok_or(ManagementRefusal::NoHardwareToken)?;
+        let accounts = self.admin.repository.load_accounts(record.user.as_slice()).await?;
         Ok(InventoryToken::new(record, &accounts))
     }
 
@@ -358,7 +352,7 @@ impl HardwareTokenService {
         }
 
         let ids: Vec<UserId> = records.iter().filter_map(|record| record.user).collect();
-        let accounts = self.shared.repository.load_accounts(&ids).await?;
+        let accounts = self.admin.repository.load_accounts(&ids).await?;
         Ok(Paged { items: records.into_iter().map(|record| InventoryToken::new(record, &accounts)).collect(), next })
     }
 }

@@ -1,8 +1,8 @@
 //! What the console's overview reports about the whole portal.
 
-use std::sync::Arc;
 use std::time::Duration;
 
+use crate::error::Result;
 use postern_applications::Catalog;
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
@@ -16,11 +16,9 @@ use postern_sso::oidc::Provider;
 
 use super::tables;
 use crate::management::Management;
+use postern_admin::AccountSummary;
 use postern_admin::Admin;
-use postern_admin::Dependencies;
-use postern_admin::Result;
 use postern_admin::has_console_passkey;
-use postern_admin::{AccountSummary, InspectionService};
 
 /// How many of the people who need attention are named.
 const MAX_NAMED: usize = 3;
@@ -78,29 +76,22 @@ pub struct Totals {
 #[derive(Clone)]
 pub struct OverviewService {
     admin: Admin,
-    shared: Arc<Dependencies>,
-    inspection: InspectionService,
     provider: Provider,
 }
 
 impl Management {
     /// Returns the use cases for the overview.
     pub fn overview(&self) -> OverviewService {
-        OverviewService {
-            admin: self.admin.clone(),
-            shared: self.shared.clone(),
-            provider: self.provider.clone(),
-            inspection: self.inspection(),
-        }
+        OverviewService { admin: self.admin.clone(), provider: self.provider.clone() }
     }
 }
 
 impl OverviewService {
     /// Returns the totals, which every admin may see.
     pub async fn totals(&self) -> Result<Totals, InternalError> {
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
         Ok(Totals {
-            people: self.shared.people.total().await?,
+            people: self.admin.people.total().await?,
             groups: catalog.groups().iter().count(),
             applications: catalog.applications().count(),
         })
@@ -108,7 +99,7 @@ impl OverviewService {
 
     /// Returns the settings of the portal.
     pub fn settings(&self) -> &Settings {
-        &self.shared.backend.settings
+        &self.admin.backend.settings
     }
 
     /// Returns the figures of the whole portal.
@@ -118,10 +109,10 @@ impl OverviewService {
     /// Fails if the admin may not read accounts.
     pub async fn load(&self) -> Result<Overview> {
         self.admin.require(ReadAccounts)?;
-        self.shared.upkeep.flush_failures().await;
+        self.admin.upkeep().flush_failures().await;
 
-        let now = self.shared.backend.now();
-        let catalog = self.shared.registry.current().await?;
+        let now = self.admin.backend.now();
+        let catalog = self.admin.registry.current().await?;
         let statuses = [
             StatusFilter::NotEnrolled,
             StatusFilter::EndingSoon,
@@ -130,31 +121,31 @@ impl OverviewService {
             StatusFilter::Rejected,
         ];
         let [not_enrolled, ending_soon, waiting_keys, expired, rejected] =
-            self.shared.people.first_by_status(statuses, MAX_NAMED).await?;
+            self.admin.people.first_by_status(statuses, MAX_NAMED).await?;
 
-        let not_enrolled = self.shared.repository.load_accounts(&not_enrolled.first).await?;
+        let not_enrolled = self.admin.repository.load_accounts(&not_enrolled.first).await?;
         let with_previous_secret = catalog.applications().filter(|it| it.has_previous_secret());
         let previous_secrets = with_previous_secret.map(|it| (it.id.clone(), it.name.clone())).collect();
 
         Ok(Overview {
-            days: self.shared.audit.daily_counts().await?,
-            coverage: self.shared.people.coverage().await?,
+            days: self.admin.audit_log.daily_counts().await?,
+            coverage: self.admin.people.coverage().await?,
             not_enrolled: not_enrolled.iter().map(name).collect(),
-            can_remind: not_enrolled.iter().any(|found| !self.shared.policy.has_missed_enrolment(&found.user, now)),
+            can_remind: not_enrolled.iter().any(|found| !self.admin.policy.has_missed_enrolment(&found.user, now)),
             ending_soon: self.named_people(ending_soon).await?,
             waiting_keys: self.named_people(waiting_keys).await?,
             administrators: self.administrators().await?,
             expired_invitations: self.named_people(expired).await?,
             rejected_invitations: StatusMatches {
                 total: rejected.total,
-                first: self.inspection.load_summaries(&rejected.first).await?,
+                first: self.admin.load_summaries(&rejected.first).await?,
             },
             previous_secrets,
             old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
-            audit_usage: self.shared.audit.usage().await?,
-            is_checklist_hidden: self.shared.backend.exists(&tables::checklist_hidden()).await?,
-            last_sample_day: self.shared.audit.last_sample_day().await?,
+            audit_usage: self.admin.audit_log.usage().await?,
+            is_checklist_hidden: self.admin.backend.exists(&tables::checklist_hidden()).await?,
+            last_sample_day: self.admin.audit_log.last_sample_day().await?,
         })
     }
 
@@ -166,12 +157,12 @@ impl OverviewService {
     /// Fails if the admin may not manage accounts.
     pub async fn hide_checklist(&self) -> Result<()> {
         self.admin.require_without_assertion(ManageAccounts)?;
-        self.shared.backend.put(&tables::checklist_hidden(), &(), None).await?;
+        self.admin.backend.put(&tables::checklist_hidden(), &(), None).await?;
         Ok(())
     }
 
     async fn named_people(&self, matches: StatusMatches) -> Result<StatusMatches<String>> {
-        let first = self.shared.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
+        let first = self.admin.repository.load_accounts(&matches.first).await?.iter().map(name).collect();
         Ok(StatusMatches { total: matches.total, first })
     }
 
@@ -181,12 +172,12 @@ impl OverviewService {
         }
 
         let since = InternalError::skip_unreadable(self.provider.newest_keys_sign_from().await)?;
-        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.shared.backend.now()))
+        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.admin.backend.now()))
     }
 
     async fn administrators(&self) -> Result<Administrators> {
-        let ids = self.shared.backend.begin().get(&accounts::tables::administrators()).await?.unwrap_or_default();
-        let accounts = self.shared.repository.load_accounts(&ids).await?;
+        let ids = self.admin.backend.begin().get(&accounts::tables::administrators()).await?.unwrap_or_default();
+        let accounts = self.admin.repository.load_accounts(&ids).await?;
         let administrators = accounts.iter().filter(|found| found.user.is_administrator());
         let (with_key, without_key): (Vec<_>, Vec<_>) =
             administrators.partition(|found| has_console_passkey(&found.user));

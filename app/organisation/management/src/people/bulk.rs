@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use crate::error::{ManagementError, ManagementRefusal, Result};
 use itertools::Itertools;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
@@ -15,11 +16,11 @@ use crate::actions::Skip;
 use postern_admin::AccountAction;
 use postern_admin::AccountOperation;
 use postern_admin::AccountQuery;
+use postern_admin::AdminRefusal;
 use postern_admin::Field;
 use postern_admin::NamedPerson;
 use postern_admin::has_administrators_grants;
 use postern_admin::privileges::is_outside;
-use postern_admin::{AdminError, AdminRefusal, Result};
 
 /// The maximum number of people whom one request can change. The limit exists because the form has to carry every
 /// person's id, and the flash message has to hold every person's result.
@@ -97,7 +98,7 @@ impl PeopleService {
         let ids = match selection {
             Selection::People(ids) => distinct(&ids)?,
             Selection::Matching { query, cursor } => {
-                let page = self.inspection.find_people(&query, cursor, MAX_BULK).await?;
+                let page = self.admin.find_people(&query, cursor, MAX_BULK).await?;
                 preview.remaining = page.total - page.offset - page.ids.len();
                 preview.next = page.next;
                 page.ids
@@ -109,7 +110,7 @@ impl PeopleService {
             let found = accounts.get(&id);
             let skip = match found {
                 Some(found) => self.predict_skip(action, group.as_ref(), found),
-                None => Some(Skip::Refused(AdminRefusal::NoAccount)),
+                None => Some(Skip::Refused(AdminRefusal::NoAccount.into())),
             };
             preview.entries.push(BulkEntry::new(id, found, skip));
         }
@@ -133,7 +134,7 @@ impl PeopleService {
         self.require_bulk_action(action)?;
         let group = self.existing_group(group).await?;
         if action.needs_group() && group.is_none() {
-            return Err(AdminRefusal::NoGroupChosen.into());
+            return Err(ManagementRefusal::NoGroupChosen.into());
         }
 
         let ids = distinct(people)?;
@@ -155,7 +156,7 @@ impl PeopleService {
         for &id in &ids {
             let skip = match self.apply_to_person(action, group.as_ref(), accounts.get(&id)).await {
                 Ok(skip) => skip,
-                Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Some(Skip::Refused(refusal)),
+                Err(ManagementError::Refused(refusal)) if !refusal.is_step_up() => Some(Skip::Refused(refusal)),
                 Err(error) if results.is_empty() => return Err(error),
                 Err(error) => {
                     let is_refused = best_effort("rest of a list", error.into_refusal()).is_some();
@@ -196,12 +197,12 @@ impl PeopleService {
         found: Option<&FoundAccount>,
     ) -> Result<Option<Skip>> {
         let found = found.ok_or(AdminRefusal::NoAccount)?;
-        if let Some(skip) = self.administration.skip(action, group, found) {
+        if let Some(skip) = self.management.skip(action, group, found) {
             return Ok(Some(skip));
         }
 
         let operation = AccountOperation::new(action, group.map_or("", |group| group.name.as_str()));
-        Box::pin(self.administration.apply(&found.id, &operation)).await?;
+        Box::pin(self.management.apply(&found.id, &operation)).await?;
         Ok(None)
     }
 
@@ -212,7 +213,7 @@ impl PeopleService {
     }
 
     fn predict_skip(&self, action: AccountAction, group: Option<&Group>, found: &FoundAccount) -> Option<Skip> {
-        self.forbidden(action, &found.user).or_else(|| self.administration.skip(action, group, found))
+        self.forbidden(action, &found.user).or_else(|| self.management.skip(action, group, found))
     }
 
     /// Predicts whether the action would be refused because the admin lacks an extra permission that this account
@@ -220,7 +221,7 @@ impl PeopleService {
     fn forbidden(&self, action: AccountAction, user: &User) -> Option<Skip> {
         match further_permission(action, user).filter(|permission| !self.admin.has(*permission))? {
             ManageRoles => Some(Skip::HasRole),
-            _ => Some(Skip::Refused(AdminRefusal::AdministratorsInvitation)),
+            _ => Some(Skip::Refused(AdminRefusal::AdministratorsInvitation.into())),
         }
     }
 
@@ -228,17 +229,17 @@ impl PeopleService {
     /// administrator may resend such an invitation.
     fn is_invited_from_outside(&self, user: &User) -> Result<bool, InternalError> {
         let is_from_help_desk = user.invitation().is_some_and(|invitation| !invitation.is_from_administrator);
-        Ok(is_from_help_desk && address_of(user)?.is_some_and(|address| is_outside(&self.shared.backend, &address)))
+        Ok(is_from_help_desk && address_of(user)?.is_some_and(|address| is_outside(&self.admin.backend, &address)))
     }
 
     async fn existing_group(&self, name: Option<&GroupName>) -> Result<Option<Group>> {
         let Some(name) = name else { return Ok(None) };
-        let catalog = self.shared.registry.refresh().await?;
-        Ok(Some(catalog.groups().find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))?.clone()))
+        let catalog = self.admin.registry.refresh().await?;
+        Ok(Some(catalog.groups().find(name).ok_or_else(|| ManagementRefusal::NoGroup(name.clone()))?.clone()))
     }
 
     async fn load_accounts(&self, ids: &[UserId]) -> Result<HashMap<UserId, FoundAccount>, InternalError> {
-        let accounts = self.shared.repository.load_accounts(ids).await?;
+        let accounts = self.admin.repository.load_accounts(ids).await?;
         Ok(accounts.into_iter().map(|found| (found.id, found)).collect())
     }
 }

@@ -26,15 +26,15 @@ impl AccountService {
     /// Fails with `LastAdministrator` if no other administrator would remain. Also fails if the account is not found,
     /// or the admin may not change it.
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_leaver(AccountAction::Disable, account).await?;
+        let id = self.admin.find_leaver(AccountAction::Disable, account).await?;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit_for_disabling(tx, id).await?;
+                let mut edit = self.admin.edit_for_disabling(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
                 assurance::disable(&mut edit.user, tx.now);
-                self.shared.api_keys.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
-                self.targets.save(tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
+                self.admin.key_owners.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
+                self.admin.save_change(tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
                 Ok(())
             })
             .await
@@ -49,11 +49,11 @@ impl AccountService {
     /// Fails with `DisabledByDirectory` or `EndDatePassed`, or if another account has its address. Also fails if the
     /// account is not found, or if it has access that the admin is not allowed to grant.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
-        let id = self.targets.find_for(AccountAction::Enable, account).await?.id;
+        let id = self.admin.find_for(AccountAction::Enable, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 self.check_may_enable(&edit).await?;
                 if edit.user.has_ended(tx.now) {
                     return Err(AdminRefusal::EndDatePassed.into());
@@ -67,7 +67,7 @@ impl AccountService {
                 self.resume_if_enabled(tx, &edit).await?;
 
                 let state = LifecycleState::of(&edit.user);
-                self.targets.save(tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
+                self.admin.save_change(tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
                 Ok(state)
             })
             .await
@@ -82,12 +82,12 @@ impl AccountService {
     /// Fails with `EndDateInPast` or `OwnEndDate`, and with `LastAdministrator` if no other administrator without an
     /// end date would remain. Also fails if the account is not found, or the admin may not change it.
     pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
-        let id = self.targets.find_for(AccountAction::SetEndDate, account).await?.id;
+        let id = self.admin.find_for(AccountAction::SetEndDate, account).await?.id;
 
         self.admin
             .transact(async |tx| {
                 let now = tx.now;
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 let change = EndDateChange { old: edit.user.ends_at(), new: ends_at };
                 change.check_in_future(now)?;
                 if change.is_extension() {
@@ -98,12 +98,12 @@ impl AccountService {
 
                 // If the old date has passed but the periodic upkeep has not disabled the account yet, disable it now.
                 // Otherwise the new date would bring its sessions and tokens back.
-                disable_if_ended(tx, &mut edit, now, &*self.shared.api_keys, &self.shared.audit).await?;
+                disable_if_ended(tx, &mut edit, now, &*self.admin.key_owners, &self.admin.audit_log).await?;
                 account_mut(&mut edit.user)?.ends_at = ends_at;
-                self.shared.api_keys.suspend_keys(tx, id, &edit.user, Suspension::EndDateChanged).await?;
+                self.admin.key_owners.suspend_keys(tx, id, &edit.user, Suspension::EndDateChanged).await?;
 
                 let state = LifecycleState::of(&edit.user);
-                self.targets.save(tx, edit, change.event(&self.admin).into()).await?;
+                self.admin.save_change(tx, edit, change.event(&self.admin).into()).await?;
                 Ok(state)
             })
             .await
@@ -119,8 +119,8 @@ impl AccountService {
     /// Checks that the admin may enable this account. Enabling gives the account all its access back, so the admin
     /// needs the permissions to grant that access.
     pub async fn check_may_enable(&self, edit: &UserEdit<'_>) -> Result<()> {
-        let catalog = self.shared.registry.refresh().await?;
-        for permission in permissions_to_enable(&self.shared.backend, &catalog, edit.id, &edit.user) {
+        let catalog = self.admin.registry.refresh().await?;
+        for permission in permissions_to_enable(&self.admin.backend, &catalog, edit.id, &edit.user) {
             self.admin.require(permission)?;
         }
         Ok(())
@@ -135,10 +135,10 @@ impl AccountService {
         // Check that the account still owns its address, because a restore can leave two accounts with the same
         // address.
         let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
-        if self.shared.repository.address_owner(tx, &address).await? != Some(edit.id) {
+        if self.admin.repository.address_owner(tx, &address).await? != Some(edit.id) {
             return Err(Refusal::AddressTaken.into());
         }
-        Ok(self.shared.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
+        Ok(self.admin.key_owners.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
     }
 
     /// Deletes an account and all its data, except its audit events. An account cannot be deleted while its directory
@@ -149,11 +149,11 @@ impl AccountService {
     /// Fails with `StillInDirectory`, or with `LastAdministrator` if no other administrator would remain. Also fails if
     /// the account is not found, or the admin may not change it.
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_leaver(AccountAction::Delete, account).await?;
+        let id = self.admin.find_leaver(AccountAction::Delete, account).await?;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
                 if account_mut(&mut edit.user)?.organisation.source_entry().is_some_and(SourceEntry::is_enabled) {
                     return Err(AdminRefusal::StillInDirectory.into());
@@ -161,7 +161,7 @@ impl AccountService {
 
                 edit.effects.notify_of_admin(&edit.user, &AccountChange::Deleted)?;
                 let reason = DeletionReason::Requested { releases_address: false };
-                self.shared.deletion.stage(tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
+                self.admin.deletion.stage(tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
                 Ok(())
             })
             .await

@@ -3,8 +3,6 @@
 //! An account's owner is notified of changes to their factors, address and role. That way they find out if an impostor
 //! has tricked an admin into making the change.
 
-use std::sync::Arc;
-
 use postern_applications::lockout;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
@@ -30,11 +28,9 @@ use utoipa::ToSchema;
 
 use crate::account_action::AccountAction;
 use crate::admin::{Admin, step_up};
-use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
 use crate::field::Field;
-use crate::invitations::InvitationService;
-use crate::targets::{AccountRef, Change, Targets, account_mut, record_change};
+use crate::targets::{AccountRef, Change, account_mut, record_change};
 
 /// A recovery link. Postern does not email it, so you must pass it to the account's owner by another channel.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -62,20 +58,12 @@ impl IssuedRecoveryLink {
 #[derive(Clone)]
 pub struct AccountService {
     pub(super) admin: Admin,
-    pub(super) targets: Targets,
-    invitations: InvitationService,
-    pub(super) shared: Arc<Dependencies>,
 }
 
-impl Administration {
+impl Admin {
     /// Returns the use cases for changes to accounts.
     pub fn accounts(&self) -> AccountService {
-        AccountService {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            invitations: self.invitations(),
-            shared: self.shared.clone(),
-        }
+        AccountService { admin: self.clone() }
     }
 }
 
@@ -87,8 +75,8 @@ impl AccountService {
     /// `TooManyUnlocks`, unless the admin has `accounts:manage`.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn unlock(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.targets.find_for(AccountAction::Unlock, account).await?;
-        self.targets.update_account(found.id, |edit| self.stage_unlock(edit)).await?;
+        let found = self.admin.find_for(AccountAction::Unlock, account).await?;
+        self.admin.update_account(found.id, |edit| self.stage_unlock(edit)).await?;
         if self.admin.is_trial() {
             return Ok(());
         }
@@ -101,7 +89,7 @@ impl AccountService {
         let is_administrator = self.admin.has(ManageAccounts);
         if !is_administrator || (self.admin.has_only_a_cookie() && !self.admin.is_trial()) {
             let unlocks = &mut account_mut(&mut edit.user)?.organisation.help_desk_unlocks;
-            match unlocks.count(self.shared.backend.now()) {
+            match unlocks.count(self.admin.backend.now()) {
                 Ok(()) => {}
                 Err(_) if is_administrator => return Err(step_up().into()),
                 Err(until) => {
@@ -115,7 +103,7 @@ impl AccountService {
 
         self.reset_attempts(edit);
         lockout::clear_failures(edit);
-        Ok(self.targets.notified_change(AccountChange::Unblocked))
+        Ok(self.admin.notified_change(AccountChange::Unblocked))
     }
 
     /// Removes all second factors, recovery codes and app passwords, and ends all sessions. If the account had a second
@@ -126,8 +114,8 @@ impl AccountService {
     /// Fails with `OwnAccount` for the admin's own account. Also fails if the account is not found, or the admin may
     /// not change it.
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.targets.find_for(AccountAction::ResetFactors, account).await?;
-        self.targets
+        let found = self.admin.find_for(AccountAction::ResetFactors, account).await?;
+        self.admin
             .update_account(found.id, |edit| {
                 // Reset the counts of failed attempts, because they belong to the factors that are being removed.
                 self.reset_attempts(edit);
@@ -135,7 +123,7 @@ impl AccountService {
                 assurance::revoke_factors(user, None, |factor| factor.kind != email_code::KIND);
                 assurance::revoke_access(user, None);
                 account_mut(user)?.forget_browsers();
-                Ok(self.targets.notified_change(AccountChange::FactorsReset))
+                Ok(self.admin.notified_change(AccountChange::FactorsReset))
             })
             .await
     }
@@ -148,15 +136,15 @@ impl AccountService {
     /// Fails if the factor is unknown, and with `OwnAccount` for the admin's own account. Also fails if the account is
     /// not found, or the admin may not change it.
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
-        let account = self.targets.find_for(AccountAction::RemoveFactor, account).await?.id;
-        self.targets.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
+        let account = self.admin.find_for(AccountAction::RemoveFactor, account).await?.id;
+        self.admin.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
     }
 
     fn revoke_factor(&self, user: &mut User, id: FactorId) -> Result<Change> {
         let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
         let factor = factor.ok_or(AdminRefusal::Invalid(Field::Factor))?.clone();
         assurance::revoke_factors(user, None, |factor| factor.id == id);
-        let mut change = self.targets.notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
+        let mut change = self.admin.notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
         change.event.factor = Some(factor.kind);
         Ok(change)
     }
@@ -169,9 +157,9 @@ impl AccountService {
     /// Fails with `UnknownApprovalCode`, and with `OwnAccount` for the admin's own account. Asks for a step-up if the
     /// account has a role. Also fails if the account is not found, or the admin may not change it.
     pub async fn approve_passkey(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
-        self.targets
-            .update_account(self.targets.find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
-                Ok(self.targets.notified_change(self.stage_approval(edit, approval_code)?))
+        self.admin
+            .update_account(self.admin.find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
+                Ok(self.admin.notified_change(self.stage_approval(edit, approval_code)?))
             })
             .await
     }
@@ -184,8 +172,8 @@ impl AccountService {
         let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
 
         let was_approved = assurance::is_approved_passkey(user, key.id);
-        assurance::revive_passkey(user, key.id, self.shared.backend.now());
-        assurance::approve_passkey(user, key.id, self.shared.backend.now());
+        assurance::revive_passkey(user, key.id, self.admin.backend.now());
+        assurance::approve_passkey(user, key.id, self.admin.backend.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
         if let Some(grant) = &mut account_mut(user)?.organisation.role {
             grant.console_passkeys.retain(|id| others.contains(id));
@@ -210,8 +198,8 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the admin may not manage it.
     pub async fn open_enrolment_window(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::OpenEnrolment, account).await?.id;
-        self.targets
+        let id = self.admin.find_for(AccountAction::OpenEnrolment, account).await?.id;
+        self.admin
             .update_account(id, |UserEdit { user, effects, .. }| {
                 account_mut(user)?.enrolment_window = EnrolmentWindow::starting_at(effects.now);
                 Ok(self.admin.event(Action::EnrolmentWindowOpened).into())
@@ -238,15 +226,15 @@ impl AccountService {
     /// Fails if the account is disabled or a factor is unknown, and with `OwnAccount` for the admin's own account. Also
     /// fails if the account is not found, or the admin may not change it.
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
-        let found = self.targets.find_for(AccountAction::RecoveryLink, account).await?;
+        let found = self.admin.find_for(AccountAction::RecoveryLink, account).await?;
 
         let link = self
             .admin
             .transact(async |tx| -> Result<_> {
                 let issuer = self.admin.issue(tx).await?;
-                let link = RecoveryLink { nonce: self.shared.backend.entropy.id(), issued_at: tx.now, issuer };
+                let link = RecoveryLink { nonce: self.admin.backend.entropy.id(), issued_at: tx.now, issuer };
 
-                let mut edit = self.targets.edit(tx, found.id).await?;
+                let mut edit = self.admin.edit(tx, found.id).await?;
                 if edit.user.is_disabled_or_ended(tx.now) {
                     return Err(Refusal::AccountDisabled.into());
                 }
@@ -260,12 +248,12 @@ impl AccountService {
                 let issuer = load_issuer(tx, issuer).await?;
                 let change =
                     AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed, intruder_since: None }));
-                self.targets.save(tx, edit, self.targets.notified_change(change)).await?;
+                self.admin.save_change(tx, edit, self.admin.notified_change(change)).await?;
                 Ok(link)
             })
             .await?;
 
-        let url = self.shared.backend.seal_link(
+        let url = self.admin.backend.seal_link(
             RECOVER,
             &tables::recovery_ticket(),
             &RecoveryTicket { user: found.id, link },
@@ -313,11 +301,11 @@ impl AccountService {
         new: &EmailAddress,
         name: Option<&str>,
     ) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::SetAddress, account).await?.id;
+        let id = self.admin.find_for(AccountAction::SetAddress, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 if let Some(name) = name {
                     let change = self.rename(&mut edit.user, name)?;
                     record_change(&mut edit, change)?;
@@ -328,7 +316,7 @@ impl AccountService {
                     effects.notify_of_admin(user, &AccountChange::AddressReplaced(new.masked()))?;
                 }
 
-                set_address(user, new, None, self.shared.backend.entropy.id(), tx.now)?;
+                set_address(user, new, None, self.admin.backend.entropy.id(), tx.now)?;
                 // Mark the new address as unverified, because nobody has entered a code that was sent to it yet.
                 user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
                 assurance::revoke_access(user, None);
@@ -345,17 +333,17 @@ impl AccountService {
                     && is_valid_invitation(tx, invitation).await?
                 {
                     let resent_by = self.admin.issue(tx).await?;
-                    let catalog = self.shared.registry.current().await?;
+                    let catalog = self.admin.registry.current().await?;
                     let invitation = PendingInvitation { resent_by, ..invitation };
-                    self.invitations.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
+                    self.admin.invitations().send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
                     if !tx.is_retry() {
-                        self.targets.count_email_to(new).await?;
+                        self.admin.count_email_to(new).await?;
                     }
                 }
 
                 let Change { event, notification } =
-                    self.targets.notified_change(AccountChange::AddressChanged(new.masked()));
-                self.targets.save(tx, edit, Change { event: event.address(new), notification }).await?;
+                    self.admin.notified_change(AccountChange::AddressChanged(new.masked()));
+                self.admin.save_change(tx, edit, Change { event: event.address(new), notification }).await?;
                 Ok(())
             })
             .await
@@ -373,14 +361,14 @@ impl AccountService {
         self.admin
             .transact(async |tx| {
                 let owner =
-                    self.shared.repository.address_owner(tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
-                self.shared.editor.release_address(tx, address, None).await?;
+                    self.admin.repository.address_owner(tx, address).await?.ok_or(Refusal::AddressNotReserved)?;
+                self.admin.editor.release_address(tx, address, None).await?;
                 self.admin.check_own_account(AccountAction::SetAddress, owner)?;
-                if let Some(edit) = self.shared.editor.edit(tx, owner).await? {
+                if let Some(edit) = self.admin.editor.edit(tx, owner).await? {
                     self.admin.check_target(&edit.user)?;
                 }
 
-                self.shared.audit.stage(tx, self.admin.event(Action::AddressReleased).address(address))?;
+                self.admin.audit_log.stage(tx, self.admin.event(Action::AddressReleased).address(address))?;
                 Ok(())
             })
             .await
@@ -392,10 +380,10 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the admin may not change it.
     pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::EndSessions, account).await?.id;
-        self.targets
+        let id = self.admin.find_for(AccountAction::EndSessions, account).await?.id;
+        self.admin
             .update_account(id, |edit| {
-                let change = self.targets.notified_change(AccountChange::SessionsEnded);
+                let change = self.admin.notified_change(AccountChange::SessionsEnded);
                 let tokens = edit.user.admin_tokens().iter();
                 let event = tokens.fold(change.event.change("device", Some("all"), None), |event, token| {
                     event.change("admin_token", Some(&token.name), None)
@@ -412,14 +400,14 @@ impl AccountService {
     ///
     /// Fails if the account is not found, the admin may not change it, or the device is not signed in.
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
-        let id = self.targets.find_for(AccountAction::SignOutDevice, account).await?.id;
-        if !self.shared.repository.is_signed_in_on(id, device).await? {
+        let id = self.admin.find_for(AccountAction::SignOutDevice, account).await?.id;
+        if !self.admin.repository.is_signed_in_on(id, device).await? {
             return Err(AdminRefusal::Invalid(Field::Device).into());
         }
-        self.targets
+        self.admin
             .update_account(id, |UserEdit { user, .. }| {
-                let change = self.targets.notified_change(AccountChange::SessionsEnded);
-                let browsers = Device::of_sessions(&self.shared.backend, user, |_| Vec::new());
+                let change = self.admin.notified_change(AccountChange::SessionsEnded);
+                let browsers = Device::of_sessions(&self.admin.backend, user, |_| Vec::new());
                 let found = browsers.into_iter().find(|browser| browser.handle == device);
                 let name = found.map_or_else(|| device.to_string(), |found| found.browser.to_string());
                 assurance::revoke_device(user, device);
@@ -435,8 +423,8 @@ impl AccountService {
     /// An invalid name, or `NameFromDirectory`.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
-        let found = self.targets.find_for(AccountAction::SetName, account).await?;
-        self.targets.update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
+        let found = self.admin.find_for(AccountAction::SetName, account).await?;
+        self.admin.update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
     }
 
     fn rename(&self, user: &mut User, name: &str) -> Result<Change> {
@@ -453,7 +441,7 @@ impl AccountService {
 
     fn reset_attempts(&self, edit: &mut UserEdit<'_>) {
         let id = edit.id;
-        edit.effects.resets.extend(self.shared.factors.kinds().map(|kind| tables::attempts(id, &kind)));
+        edit.effects.resets.extend(self.admin.factors.kinds().map(|kind| tables::attempts(id, &kind)));
     }
 
     /// Resets the count of wrong email codes for the account's address. That counter belongs to the address and not to
@@ -461,10 +449,10 @@ impl AccountService {
     async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
         let Some(address) = address_of(user)? else { return Ok(()) };
         Ok(self
-            .shared
+            .admin
             .backend
             .records
-            .attempts(email_code_failures(&self.shared.backend.lookup, &address))
+            .attempts(email_code_failures(&self.admin.backend.lookup, &address))
             .reset()
             .await?)
     }

@@ -2,7 +2,6 @@
 //! permission to manage applications.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use futures::future::try_join_all;
 use postern_core::engine::{InternalError, Paged, Transaction};
@@ -15,9 +14,8 @@ use postern_identity::email::AccountChange;
 
 use super::views::{ApiKeyFilter, ApiKeyStatus, ApiKeyView};
 use crate::admin::Admin;
-use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result};
-use crate::targets::{AccountRef, Change, Targets, account_mut};
+use crate::targets::{AccountRef, Change, account_mut};
 use crate::views::PAGE_SIZE;
 
 /// How many [pages of stored keys](postern_identity::ApiKeys::page) one search reads.
@@ -27,14 +25,12 @@ const MAX_SEARCHED_PAGES: usize = 20;
 #[derive(Clone)]
 pub struct ApiKeyService {
     admin: Admin,
-    targets: Targets,
-    shared: Arc<Dependencies>,
 }
 
-impl Administration {
+impl Admin {
     /// Returns the use cases for the keys of the MFA API.
     pub fn api_keys(&self) -> ApiKeyService {
-        ApiKeyService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
+        ApiKeyService { admin: self.clone() }
     }
 }
 
@@ -42,7 +38,7 @@ impl ApiKeyService {
     /// Returns an API key's handle. A handle identifies the key to the other methods of this service, without revealing
     /// the key itself.
     pub fn handle(&self, key: &ApiKey) -> String {
-        self.shared.api_keys.handle(key)
+        self.admin.key_owners.handle(key)
     }
 
     /// Returns a page of the keys that match, sorted by handle. One call reads only a limited number of keys, so more
@@ -57,7 +53,7 @@ impl ApiKeyService {
         let is_match = filter.predicate();
         let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
         for _ in 0..MAX_SEARCHED_PAGES {
-            let page = self.shared.api_keys.page(cursor).await?;
+            let page = self.admin.key_owners.page(cursor).await?;
             api_keys.extend(page.items.into_iter().filter(&is_match));
             cursor = page.next;
             if cursor.is_none() || api_keys.len() > PAGE_SIZE {
@@ -79,7 +75,7 @@ impl ApiKeyService {
     /// `NoApiKey` or `ApiKeyEnded`. Also fails if the admin may not read accounts.
     pub async fn get(&self, handle: &str) -> Result<ApiKeyView> {
         self.admin.require(ReadAccounts)?;
-        let api_key = self.load(&mut self.shared.backend.begin(), handle).await?;
+        let api_key = self.load(&mut self.admin.backend.begin(), handle).await?;
         let account = self.find_owner(&api_key.address).await?;
         Ok(self.view(api_key, account).await?)
     }
@@ -94,8 +90,8 @@ impl ApiKeyService {
         self.admin.require(ReadAccounts)?;
 
         let mut views = Vec::new();
-        for account in self.shared.repository.load_accounts(accounts).await? {
-            let mut api_keys = self.shared.api_keys.of_account(account.id, &account.user).await?;
+        for account in self.admin.repository.load_accounts(accounts).await? {
+            let mut api_keys = self.admin.key_owners.of_account(account.id, &account.user).await?;
             api_keys
                 .retain(|api_key| matches!(ApiKeyStatus::of(api_key), ApiKeyStatus::Active | ApiKeyStatus::Rotating));
             views.extend(try_join_all(api_keys.into_iter().map(|api_key| self.view(api_key, Some(account.id)))).await?);
@@ -138,7 +134,7 @@ impl ApiKeyService {
                 if !api_key.is_suspended() {
                     return tx.rollback_with(());
                 }
-                let owner = match self.shared.repository.address_owner(tx, &api_key.address).await? {
+                let owner = match self.admin.repository.address_owner(tx, &api_key.address).await? {
                     Some(id) => tx.get(&tables::user(id)).await?,
                     None => None,
                 };
@@ -215,12 +211,12 @@ impl ApiKeyService {
     /// `NoApiKey`, `ApiKeyEnded`, `ApiKeyRotating`, `InactiveRecipient`, `SameOwner` or `TooManyApiKeys`. Also fails if
     /// the account is not found, or the admin may not manage applications.
     pub async fn hand_over(&self, handle: &str, account: AccountRef<'_>) -> Result<()> {
-        let id = self.targets.find_target(ManageApplications, account).await?.id;
+        let id = self.admin.find_target(ManageApplications, account).await?.id;
 
         self.admin
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
-                let mut edit = self.targets.edit(tx, id).await?;
+                let mut edit = self.admin.edit(tx, id).await?;
                 let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
                 let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(AdminRefusal::InactiveRecipient)?;
 
@@ -231,8 +227,7 @@ impl ApiKeyService {
                 let history = account_mut(&mut edit.user)?.address_history();
                 let is_recipients_address =
                     api_key.is_owned_by(&address) || history.iter().any(|former| api_key.is_owned_by(former));
-                if is_recipients_address
-                    && self.shared.repository.address_owner(tx, &api_key.address).await? == Some(id)
+                if is_recipients_address && self.admin.repository.address_owner(tx, &api_key.address).await? == Some(id)
                 {
                     return Err(AdminRefusal::SameOwner.into());
                 }
@@ -246,8 +241,8 @@ impl ApiKeyService {
                 api_key.is_owner_disabled |= api_key.has_owner_ended(tx.now);
                 api_key.owner_ends_at = edit.user.ends_at();
                 api_key.hand_over(address, Some(Issuer { account: id, change, token: None }));
-                match self.shared.api_keys.hand_over(tx, &api_key, &former).await? {
-                    HandOver::Staged => self.targets.save(tx, edit, Change { event, notification }).await?,
+                match self.admin.key_owners.hand_over(tx, &api_key, &former).await? {
+                    HandOver::Staged => self.admin.save_change(tx, edit, Change { event, notification }).await?,
                     HandOver::Rotating => return Err(AdminRefusal::ApiKeyRotating.into()),
                     HandOver::TooManyKeys => return Err(AdminRefusal::TooManyApiKeys.into()),
                 }
@@ -257,15 +252,15 @@ impl ApiKeyService {
     }
 
     async fn load(&self, tx: &mut Transaction<'_>, handle: &str) -> Result<ApiKeyRecord> {
-        let found = self.shared.api_keys.get(tx, handle).await?.filter(|api_key| api_key.activated.is_some());
+        let found = self.admin.key_owners.get(tx, handle).await?.filter(|api_key| api_key.activated.is_some());
         let api_key = found.ok_or(AdminRefusal::NoApiKey)?;
         if ApiKeyStatus::of(&api_key).has_ended() { Err(AdminRefusal::ApiKeyEnded.into()) } else { Ok(api_key) }
     }
 
     async fn save(&self, tx: &mut Transaction<'_>, api_key: &ApiKeyRecord, event: AuditEvent) -> Result<()> {
         self.admin.authorise_again(tx).await?;
-        self.shared.api_keys.put(tx, api_key)?;
-        Ok(self.shared.audit.stage(tx, event)?)
+        self.admin.key_owners.put(tx, api_key)?;
+        Ok(self.admin.audit_log.stage(tx, event)?)
     }
 
     fn event(&self, action: Action, api_key: &ApiKeyRecord) -> AuditEvent {
@@ -273,7 +268,7 @@ impl ApiKeyService {
     }
 
     async fn find_owner(&self, address: &EmailAddress) -> Result<Option<UserId>, InternalError> {
-        let account = self.shared.repository.find_by_address(address, self.shared.backend.now()).await;
+        let account = self.admin.repository.find_by_address(address, self.admin.backend.now()).await;
         Ok(InternalError::skip_unreadable(account)?.map(|found| found.id))
     }
 
@@ -296,15 +291,15 @@ impl ApiKeyService {
         let status = ApiKeyStatus::of(api_key);
         let (ApiKeyStatus::Active, Some(incoming)) = (status, &api_key.incoming) else { return Ok(status) };
 
-        let source = self.shared.api_keys.get(&mut self.shared.backend.begin(), &self.handle(&incoming.key)).await;
+        let source = self.admin.key_owners.get(&mut self.admin.backend.begin(), &self.handle(&incoming.key)).await;
         let source = InternalError::skip_unreadable(source)?;
         let is_halted = source.is_some_and(|source| source.is_rotating_to(api_key.id) && source.is_suspended());
         Ok(if is_halted { ApiKeyStatus::SourceSuspended } else { status })
     }
 
     async fn view(&self, api_key: ApiKeyRecord, account: Option<UserId>) -> Result<ApiKeyView, InternalError> {
-        let usage = self.shared.api_keys.usage(&api_key.key).await?;
-        let emails_today = self.shared.api_keys.emails_today(&api_key).await?;
+        let usage = self.admin.key_owners.usage(&api_key.key).await?;
+        let emails_today = self.admin.key_owners.emails_today(&api_key).await?;
         let status = self.status(&api_key).await?;
 
         Ok(ApiKeyView {

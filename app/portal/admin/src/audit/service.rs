@@ -8,7 +8,7 @@ use postern_applications::{Application, ApplicationFields, Catalog, Source};
 use postern_core::engine::{InternalError, Paged};
 use postern_core::metrics;
 use postern_core::model::Permission::ReadAuditLog;
-use postern_core::model::{TimeZone, UserId};
+use postern_core::model::UserId;
 use postern_core::port::Order;
 use postern_identity::audit::{
     Action, ApplicationFilter, AuditEvent, AuditFilter, AuditRecord, AuditedApplication, TextSearch, Usage,
@@ -23,10 +23,8 @@ use utoipa::IntoParams;
 
 use super::export::ExportFormat;
 use crate::admin::Admin;
-use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result, read_optional};
 use crate::field::Field;
-use crate::targets::Targets;
 use crate::views::{NamedPerson, PAGE_SIZE};
 
 /// The number of events that an export holds in memory.
@@ -102,20 +100,12 @@ pub struct AuditChoices {
 #[derive(Clone)]
 pub struct AuditService {
     admin: Admin,
-    targets: Targets,
-    shared: Arc<Dependencies>,
-    time_zone: TimeZone,
 }
 
-impl Administration {
+impl Admin {
     /// Returns the use cases for the audit log.
     pub fn audit(&self) -> AuditService {
-        AuditService {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            shared: self.shared.clone(),
-            time_zone: self.shared.backend.settings.time_zone.clone(),
-        }
+        AuditService { admin: self.clone() }
     }
 }
 
@@ -127,7 +117,7 @@ impl AuditService {
     /// Fails if the admin may not read the audit log, or a member of the query is invalid.
     pub async fn events(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditRecord>> {
         let filter = self.prepare_query(query).await?;
-        Ok(self.shared.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
+        Ok(self.admin.audit_log.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
     }
 
     /// Returns the same page as [`Self::events`], with the names that people and applications have now.
@@ -137,11 +127,11 @@ impl AuditService {
     /// As [`Self::events`].
     pub async fn entries(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditEntry>> {
         let filter = self.prepare_query(query).await?;
-        let page = self.shared.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?;
+        let page = self.admin.audit_log.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?;
         let ids = page.items.iter().flat_map(|event| [event.actor.id, event.subject_id()]).flatten();
         let people = self.name_people(ids.collect()).await?;
         let people: HashMap<UserId, NamedPerson> = people.into_iter().map(|person| (person.id, person)).collect();
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
         Ok(page.map(|event| AuditEntry {
             actor: event.actor.id.and_then(|id| people.get(&id).cloned()),
             subject: event.subject_id().and_then(|id| people.get(&id).cloned()),
@@ -158,12 +148,12 @@ impl AuditService {
     /// Fails if the admin may not read the audit log.
     pub async fn choices(&self, mut relevant: BTreeSet<UserId>) -> Result<AuditChoices> {
         self.admin.require(ReadAuditLog)?;
-        if self.shared.people.total().await? <= MAX_OFFERED_PEOPLE {
-            self.shared.people.for_each(|id, _| relevant.extend([id])).await?;
+        if self.admin.people.total().await? <= MAX_OFFERED_PEOPLE {
+            self.admin.people.for_each(|id, _| relevant.extend([id])).await?;
         }
         let mut people = self.name_people(relevant).await?;
         people.sort_by_cached_key(|person| (fold(person.name()).into_owned(), person.user_name.clone()));
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
         let applications =
             catalog.applications().map(|it| NamedApplication { id: it.id.clone(), name: it.name.clone() });
         Ok(AuditChoices { people, applications: applications.collect() })
@@ -171,7 +161,7 @@ impl AuditService {
 
     /// Returns the names of the people with these ids, leaving out deleted accounts.
     async fn name_people(&self, ids: BTreeSet<UserId>) -> Result<Vec<NamedPerson>, InternalError> {
-        let accounts = self.shared.repository.load_accounts(&Vec::from_iter(ids)).await?;
+        let accounts = self.admin.repository.load_accounts(&Vec::from_iter(ids)).await?;
         Ok(accounts.iter().filter_map(NamedPerson::of).collect())
     }
 
@@ -187,7 +177,7 @@ impl AuditService {
         format: ExportFormat,
     ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
         let filter = Arc::new(self.prepare_query(query).await?);
-        let audit = self.shared.audit.clone();
+        let audit = self.admin.audit_log.clone();
         metrics::best_effort("audit event", audit.record(self.admin.event(Action::AuditExported)).await);
         // The stream's state is `Some(cursor)` while there is another page to read, and `None` after the last page.
         let batches = stream::try_unfold(Some(None), move |state| {
@@ -205,7 +195,7 @@ impl AuditService {
     /// Returns the size of the audit log, compared with its size limit. Fails if the admin may not read the audit log.
     pub async fn usage(&self) -> Result<Usage> {
         self.admin.require(ReadAuditLog)?;
-        Ok(self.shared.audit.usage().await?)
+        Ok(self.admin.audit_log.usage().await?)
     }
 
     /// Checks the hash chains of the whole audit log.
@@ -215,16 +205,16 @@ impl AuditService {
     /// Fails if the admin may not read the audit log.
     pub async fn verify(&self) -> Result<Verification> {
         self.admin.require(ReadAuditLog)?;
-        self.shared.upkeep.flush_failures().await;
-        Ok(self.shared.audit.verify().await?)
+        self.admin.upkeep().flush_failures().await;
+        Ok(self.admin.audit_log.verify().await?)
     }
 
     async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {
         self.admin.require(ReadAuditLog)?;
-        self.shared.upkeep.flush_failures().await;
-        let catalog = self.shared.registry.current().await?;
+        self.admin.upkeep().flush_failures().await;
+        let catalog = self.admin.registry.current().await?;
         let account = match non_blank(query.account.as_ref()) {
-            Some(account) => Some(self.targets.find_id(&account).await?),
+            Some(account) => Some(self.admin.find_id(&account).await?),
             None => None,
         };
         let search = match non_blank(query.search.as_ref()) {
@@ -232,13 +222,14 @@ impl AuditService {
             None => None,
         };
 
+        let zone = &self.admin.backend.settings.time_zone;
         Ok(AuditFilter {
             account,
             application: non_blank(query.application.as_ref()).map(|text| application_filter(text, &catalog)),
             actions: read_optional(query.action.as_ref(), Field::Action, parse_actions)?,
             search,
-            since: read_optional(query.since.as_ref(), Field::Since, |text| self.time_zone.parse_start(text).ok())?,
-            until: read_optional(query.until.as_ref(), Field::Until, |text| self.time_zone.parse_end(text).ok())?,
+            since: read_optional(query.since.as_ref(), Field::Since, |text| zone.parse_start(text).ok())?,
+            until: read_optional(query.until.as_ref(), Field::Until, |text| zone.parse_end(text).ok())?,
         })
     }
 
@@ -253,7 +244,7 @@ impl AuditService {
                 accounts.insert(id);
             }
         };
-        self.shared.people.for_each(collect_account).await?;
+        self.admin.people.for_each(collect_account).await?;
         let applications = catalog.applications().filter(|it| names_of(it).any(|name| fold(&name).contains(&text)));
         let applications = applications.flat_map(|it| [it.id.clone(), it.audit_name()]).collect();
         Ok(TextSearch { text, accounts, applications })

@@ -67,23 +67,23 @@ impl DiagnosisService {
     /// Fails if the admin may not read accounts.
     pub async fn losses(&self, people: &[UserId]) -> Result<Losses> {
         self.admin.require(ReadAccounts)?;
-        self.losses_of(&self.shared.repository.load_accounts(people).await?).await
+        self.losses_of(&self.admin.repository.load_accounts(people).await?).await
     }
 
     async fn losses_of(&self, accounts: &[FoundAccount]) -> Result<Losses> {
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
         let mut losses = Losses::default();
         for found in accounts {
-            let open_sessions = self.shared.grants.applications_without_logout(found.id, &found.user).await?;
+            let open_sessions = self.admin.grants.applications_without_logout(found.id, &found.user).await?;
             losses.applications_without_logout.extend(open_sessions);
 
             // A damaged address or group must not keep an admin from disabling somebody.
             let Some((account, principal)) =
-                found.user.account.as_ref().zip(self.targets.principal(found, &catalog).ok())
+                found.user.account.as_ref().zip(self.admin.principal(found, &catalog).ok())
             else {
                 continue;
             };
-            let access = catalog.explain_applications(&principal, self.shared.backend.now()).into_iter();
+            let access = catalog.explain_applications(&principal, self.admin.backend.now()).into_iter();
             let allowed = access.filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
             losses.applications.extend(allowed.map(|application| application.name));
 
@@ -102,8 +102,8 @@ impl DiagnosisService {
     /// Fails if the admin may not read accounts, or no single account matches.
     pub async fn applications_without_logout(&self, account: AccountRef<'_>) -> Result<Vec<String>> {
         self.admin.require(ReadAccounts)?;
-        let found = self.targets.find_account(account).await?;
-        Ok(self.shared.grants.applications_without_logout(found.id, &found.user).await?)
+        let found = self.admin.find_account(account).await?;
+        Ok(self.admin.grants.applications_without_logout(found.id, &found.user).await?)
     }
 
     /// Loads everything that the console shows about a person. To find out whether a rate limit blocks them, this
@@ -115,17 +115,17 @@ impl DiagnosisService {
     /// Fails if the admin may not read accounts, or no single account matches.
     pub async fn person(&self, account: AccountRef<'_>, mail_failure: Option<String>) -> Result<Person> {
         self.admin.require(ReadAccounts)?;
-        let found = self.targets.find_account(account).await?;
+        let found = self.admin.find_account(account).await?;
         let user = &found.user;
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
 
-        let (activity, devices) = self.inspection.load_activity_and_devices(&found).await?;
-        let account = self.inspection.account_view(&found, &activity, &devices).await?;
+        let (activity, devices) = self.admin.inspection().load_activity_and_devices(&found).await?;
+        let account = self.admin.inspection().account_view(&found, &activity, &devices).await?;
         let circumstances = Circumstances { network: last_network(&activity), mail_failure };
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
 
         let inviter = match user.invitation() {
-            Some(invitation) => inviter_name(&mut self.shared.backend.begin(), *invitation).await?,
+            Some(invitation) => inviter_name(&mut self.admin.backend.begin(), *invitation).await?,
             None => None,
         };
         let tokens = user.account.iter().flat_map(|account| &account.organisation.hardware_tokens);
@@ -133,16 +133,16 @@ impl DiagnosisService {
         Ok(Person {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
-            applications: catalog.explain_applications(&self.targets.principal(&found, &catalog)?, now),
+            applications: catalog.explain_applications(&self.admin.principal(&found, &catalog)?, now),
             losses: self.losses_of(std::slice::from_ref(&found)).await?,
             devices,
             activity,
             token_factors: tokens.map(|token| token.factor.to_string()).collect(),
             inviter,
             has_administrators_grants: has_administrators_grants(user),
-            permissions_to_enable: permissions_to_enable(&self.shared.backend, &catalog, found.id, user),
+            permissions_to_enable: permissions_to_enable(&self.admin.backend, &catalog, found.id, user),
             requires_second_factor: assurance::requires_second_factor(user),
-            has_missed_enrolment: self.shared.policy.has_missed_enrolment(user, now),
+            has_missed_enrolment: self.admin.policy.has_missed_enrolment(user, now),
             is_own_account: self.admin.actor().id == Some(found.id),
         })
     }

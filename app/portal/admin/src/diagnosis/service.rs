@@ -7,7 +7,6 @@
 //! The settings `sign_up` and `accounts.domains` matter only for addresses that have no account.
 
 use std::net::IpAddr;
-use std::sync::Arc;
 
 use postern_applications::AccessVerdict;
 use postern_applications::lockout;
@@ -29,11 +28,10 @@ use postern_identity::sessions::tables::email_code_failures;
 
 use super::views::{Diagnosis, Reason, SignInMethod};
 use crate::admin::Admin;
-use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminError, AdminRefusal, Result};
 use crate::field::Field;
-use crate::inspection::{DisabledBy, EmailStatus, InspectionService, LastEmail};
-use crate::targets::{AccountRef, Targets, has_console_passkey, second_factors};
+use crate::inspection::{DisabledBy, EmailStatus, LastEmail};
+use crate::targets::{AccountRef, has_console_passkey, second_factors};
 
 /// Facts about a sign-in that are not in the store, and that the caller has to supply.
 #[derive(Clone, Debug, Default)]
@@ -56,20 +54,12 @@ pub struct Findings {
 #[derive(Clone)]
 pub struct DiagnosisService {
     pub(super) admin: Admin,
-    pub(super) targets: Targets,
-    pub(super) inspection: InspectionService,
-    pub(super) shared: Arc<Dependencies>,
 }
 
-impl Administration {
+impl Admin {
     /// Returns the use cases for diagnosing sign-ins.
     pub fn diagnosis(&self) -> DiagnosisService {
-        DiagnosisService {
-            admin: self.admin.clone(),
-            targets: self.targets(),
-            inspection: self.inspection(),
-            shared: self.shared.clone(),
-        }
+        DiagnosisService { admin: self.clone() }
     }
 }
 
@@ -93,22 +83,22 @@ impl DiagnosisService {
 
         let mut applications_without_logout = Vec::new();
 
-        let (address, Findings { methods, reasons }, applications) = match self.targets.find_account(account).await {
+        let (address, Findings { methods, reasons }, applications) = match self.admin.find_account(account).await {
             Ok(found) => {
                 let address = address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?;
                 let mut findings = self.examine_account(&found, &circumstances).await?;
                 if let Some(former) = given.filter(|given| given.normalized() != address.normalized())
-                    && self.shared.repository.is_reserved(&former).await?
+                    && self.admin.repository.is_reserved(&former).await?
                 {
                     findings.reasons.insert(0, Reason::AddressReserved);
                 }
-                let catalog = self.shared.registry.refresh().await?;
+                let catalog = self.admin.registry.refresh().await?;
                 applications_without_logout =
-                    self.shared.grants.applications_without_logout(found.id, &found.user).await?;
+                    self.admin.grants.applications_without_logout(found.id, &found.user).await?;
                 (
                     address,
                     findings,
-                    catalog.verdicts(&self.targets.principal(&found, &catalog)?, self.shared.backend.now()),
+                    catalog.verdicts(&self.admin.principal(&found, &catalog)?, self.admin.backend.now()),
                 )
             }
             Err(AdminError::Refused(AdminRefusal::NoAccount)) => {
@@ -124,11 +114,11 @@ impl DiagnosisService {
     }
 
     async fn examine_sign_up(&self, address: &EmailAddress, circumstances: &Circumstances) -> Result<Findings> {
-        let reason = if self.shared.repository.is_reserved(address).await? {
+        let reason = if self.admin.repository.is_reserved(address).await? {
             Reason::AddressReserved
-        } else if !self.shared.backend.settings.sign_up.allows(address) {
+        } else if !self.admin.backend.settings.sign_up.allows(address) {
             Reason::SignUpClosed
-        } else if self.shared.repository.is_subaddress_of_disabled_account(address).await? {
+        } else if self.admin.repository.is_subaddress_of_disabled_account(address).await? {
             Reason::MailboxDisabled
         } else {
             Reason::NoAccount
@@ -150,7 +140,7 @@ impl DiagnosisService {
         circumstances: &Circumstances,
     ) -> Result<Findings> {
         let user = &found.user;
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         if let Some(ends_at) = user.ends_at().filter(|_| user.has_ended(now)) {
             return Ok(Findings { methods: Vec::new(), reasons: vec![Reason::Ended { at: ends_at.rfc3339() }] });
         }
@@ -173,11 +163,11 @@ impl DiagnosisService {
         };
 
         let address = address_of(user)?.ok_or(AdminRefusal::NoAccount)?;
-        let record = self.shared.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
+        let record = self.admin.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
         // Ignore the delivery status of the last email in the demo, because the demo's outbox shows every code whether
         // or not it was delivered.
-        let record = record.filter(|it| !it.is_outdated && !self.shared.backend.settings.is_demo);
-        let last_email = record.map(|it| LastEmail::new(it, self.shared.backend.now()));
+        let record = record.filter(|it| !it.is_outdated && !self.admin.backend.settings.is_demo);
+        let last_email = record.map(|it| LastEmail::new(it, self.admin.backend.now()));
         let is_deliverable = check_delivery(last_email.as_ref(), circumstances, &mut reasons);
         let may_request_code =
             self.check_rate_limits(&address, user.account.as_ref(), circumstances.network, &mut reasons).await?;
@@ -193,7 +183,7 @@ impl DiagnosisService {
     }
 
     async fn examine_invitation(&self, invitation: PendingInvitation) -> Result<Findings, InternalError> {
-        let mut tx = self.shared.backend.begin();
+        let mut tx = self.admin.backend.begin();
         if is_valid_invitation(&mut tx, invitation).await? {
             let reason = Reason::Invited { until: invitation.expires_at.rfc3339() };
             return Ok(Findings { methods: vec![SignInMethod::Invitation], reasons: vec![reason] });
@@ -207,7 +197,7 @@ impl DiagnosisService {
     async fn examine_factors(&self, found: &FoundAccount) -> Result<Findings, InternalError> {
         let user = &found.user;
         let mut reasons = Vec::new();
-        let has_missed_enrolment = self.shared.policy.has_missed_enrolment(user, self.shared.backend.now());
+        let has_missed_enrolment = self.admin.policy.has_missed_enrolment(user, self.admin.backend.now());
         let mut methods = if assurance::requires_second_factor(user) {
             self.check_second_factors(found, &mut reasons).await?
         } else if has_missed_enrolment {
@@ -225,12 +215,12 @@ impl DiagnosisService {
 
         let lacks_first_key = assurance::required_level(user) < FactorLevel::Passkey && !user.has_waiting_passkey();
         let needs_approval = !methods.is_empty()
-            && self.shared.policy.new_passkey_needs_approval(found.id, user, self.shared.backend.now());
+            && self.admin.policy.new_passkey_needs_approval(found.id, user, self.admin.backend.now());
         let others = [
             (self.was_key_refused_as_clone(found).await?, Reason::KeyCloned),
             (user.suspended().next().is_some(), Reason::FactorsSuspended),
             (!user.has_proved_address(), Reason::AddressNotVerified),
-            (self.shared.policy.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
+            (self.admin.policy.lacks_second_factor(user) && !has_missed_enrolment, Reason::SecondFactorNeeded),
             (lacks_first_key && needs_approval, Reason::FirstKeyNeedsApproval),
             (user.role().is_some() && !has_console_passkey(user), Reason::ConsolePasskeyNeeded),
         ];
@@ -245,11 +235,11 @@ impl DiagnosisService {
     async fn radius_back_offs(&self, FoundAccount { id, user }: &FoundAccount) -> Result<Vec<Reason>, InternalError> {
         let Some(account) = &user.account else { return Ok(Vec::new()) };
         let radius_failures = &account.organisation.radius_failures;
-        let catalog = self.shared.registry.current().await?;
+        let catalog = self.admin.registry.current().await?;
         let mut reasons = Vec::new();
         for application in radius_failures.applications().filter_map(|id| catalog.find(id)) {
             if !radius_failures.is_locked(&application.id)
-                && let Some(until) = lockout::back_off_end(&self.shared.backend, *id, &application.id).await?
+                && let Some(until) = lockout::back_off_end(&self.admin.backend, *id, &application.id).await?
             {
                 let application = application.name.clone();
                 reasons.push(Reason::ApplicationWaits { application, until: until.rfc3339() });
@@ -265,10 +255,10 @@ impl DiagnosisService {
         FoundAccount { id, user }: &FoundAccount,
         reasons: &mut Vec<Reason>,
     ) -> Result<Vec<SignInMethod>, InternalError> {
-        let now = self.shared.backend.now();
-        let relying_party = RelyingParty::from_origin(self.shared.backend.name(), &self.shared.backend.settings.origin);
+        let now = self.admin.backend.now();
+        let relying_party = RelyingParty::from_origin(self.admin.backend.name(), &self.admin.backend.settings.origin);
         let WorkingFactors { mut records, has_second_step } =
-            WorkingFactors::of(user, &self.shared.factors, &relying_party.id, reasons);
+            WorkingFactors::of(user, &self.admin.factors, &relying_party.id, reasons);
         if records.is_empty() {
             reasons.push(Reason::RecoveryLinkNeeded);
         } else if (assurance::required_level(user) == FactorLevel::Passkey || user.has_waiting_passkey())
@@ -280,12 +270,12 @@ impl DiagnosisService {
         // Note whether the account has a passkey, because signing in with a passkey works however many attempts have
         // failed.
         let has_passkey = records.iter().any(|record| assurance::is_passkey(record));
-        for kind in self.shared.factors.kinds() {
+        for kind in self.admin.factors.kinds() {
             if !records.iter().any(|record| record.kind == kind) {
                 continue;
             }
             let factor = kind.to_string();
-            reasons.push(match self.shared.verifier.next_attempt(*id, &kind, now).await? {
+            reasons.push(match self.admin.verifier.next_attempt(*id, &kind, now).await? {
                 NextAttempt::At(until) => Reason::FactorWaits { factor, until: until.rfc3339() },
                 NextAttempt::Never => Reason::FactorBlocked { factor },
                 NextAttempt::Left(_) => continue,
@@ -297,7 +287,7 @@ impl DiagnosisService {
             (has_passkey, SignInMethod::Passkey),
             (has_second_step && records.iter().any(|record| is_second_factor(record)), SignInMethod::SecondFactor),
             (has_second_step && records.iter().any(|it| it.kind == recovery_codes::KIND), SignInMethod::RecoveryCode),
-            (!self.shared.sessions.trusted_browsers(user, now).is_empty(), SignInMethod::TrustedBrowser),
+            (!self.admin.sessions.trusted_browsers(user, now).is_empty(), SignInMethod::TrustedBrowser),
         ];
         Ok(methods.into_iter().filter_map(|(works, method)| works.then_some(method)).collect())
     }
@@ -305,7 +295,7 @@ impl DiagnosisService {
     /// Returns when the account's recovery link expires, if it has one that works.
     async fn recovery_link_expiry(&self, found: &FoundAccount) -> Result<Option<String>, InternalError> {
         let Some(link) = found.user.account.as_ref().and_then(|account| account.recovery_link) else { return Ok(None) };
-        let mut tx = self.shared.backend.begin();
+        let mut tx = self.admin.backend.begin();
         let is_current = RecoveryTicket { user: found.id, link }.is_current(&found.user, tx.now);
         let is_valid = is_current && is_upheld(&mut tx, link.issuer).await?;
         Ok(is_valid.then(|| (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339()))
@@ -316,7 +306,7 @@ impl DiagnosisService {
     async fn was_key_refused_as_clone(&self, found: &FoundAccount) -> Result<bool, InternalError> {
         let keys = found.user.factors.iter().filter(|record| record.kind == passkey::KIND);
         let Some(last_use) = keys.map(|key| key.last_used_at.unwrap_or(key.added_at)).max() else { return Ok(false) };
-        let events = self.shared.activity.list(found.id, self.shared.backend.now()).await?;
+        let events = self.admin.activity.list(found.id, self.admin.backend.now()).await?;
         Ok(events.iter().any(|event| event.kind == EventKind::Cloned && event.at > last_use))
     }
 
@@ -330,10 +320,10 @@ impl DiagnosisService {
         network: Option<Network>,
         reasons: &mut Vec<Reason>,
     ) -> Result<bool, InternalError> {
-        let now = self.shared.backend.now();
+        let now = self.admin.backend.now();
         let mut works_in_new_browser = true;
-        for (limit, key, window) in self.shared.verifier.sign_in_limits(address, network, now).await? {
-            if let Some(until) = self.shared.backend.limited_until(&key, &window, now).await? {
+        for (limit, key, window) in self.admin.verifier.sign_in_limits(address, network, now).await? {
+            if let Some(until) = self.admin.backend.limited_until(&key, &window, now).await? {
                 works_in_new_browser &= !matches!(limit, SendLimit::Address | SendLimit::Portal);
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
             }
@@ -342,8 +332,8 @@ impl DiagnosisService {
         let mut works_in_returning_browser = false;
         let mut limited_until = None;
         for device in account.map(Account::known_browsers).unwrap_or_default() {
-            let (_, key, window) = self.shared.emails.device_limit(address, *device);
-            let until = self.shared.backend.limited_until(&key, &window, now).await?;
+            let (_, key, window) = self.admin.emails.device_limit(address, *device);
+            let until = self.admin.backend.limited_until(&key, &window, now).await?;
             works_in_returning_browser |= until.is_none();
             limited_until = limited_until.max(until);
         }
@@ -351,16 +341,16 @@ impl DiagnosisService {
         reasons.extend(limited_until.map(|until| Reason::SendsUsedUp { limit, until: until.rfc3339() }));
 
         if let Some(network) = network
-            && let Some(until) = self.shared.sessions.new_sessions_limited_until(network).await?
+            && let Some(until) = self.admin.sessions.new_sessions_limited_until(network).await?
         {
             reasons.push(Reason::TooManySessions { until: until.rfc3339() });
         }
 
         let guesses = self
-            .shared
+            .admin
             .backend
             .records
-            .attempts(email_code_failures(&self.shared.backend.lookup, address))
+            .attempts(email_code_failures(&self.admin.backend.lookup, address))
             .state(now)
             .await?;
         if guesses.count >= email_code::FAILURES_FOR_LONG_CODES {
@@ -372,7 +362,7 @@ impl DiagnosisService {
     /// Runs the store's health check, and returns a `Reason` if it fails. A successful read would not be enough
     /// evidence, because every sign-in also writes to the store.
     async fn store_problem(&self) -> Option<Reason> {
-        self.shared.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.into_reason() })
+        self.admin.backend.ping().await.err().map(|error| Reason::StoreUnhealthy { problem: error.into_reason() })
     }
 
     /// Evaluates the rules of forward auth for an account and a URL. Without a scheme, the URL is taken to be `https`.
@@ -386,9 +376,9 @@ impl DiagnosisService {
         let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
         let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::Invalid(Field::Url))?;
-        let catalog = self.shared.registry.refresh().await?;
-        let principal = self.targets.principal(&self.targets.find_account(account).await?, &catalog)?;
-        Ok(catalog.explain_url(&principal, &target, self.shared.backend.now()))
+        let catalog = self.admin.registry.refresh().await?;
+        let principal = self.admin.principal(&self.admin.find_account(account).await?, &catalog)?;
+        Ok(catalog.explain_url(&principal, &target, self.admin.backend.now()))
     }
 }
 

@@ -1,7 +1,5 @@
 //! Read-only admin operations: listing accounts and showing their details.
 
-use std::sync::Arc;
-
 use futures::stream::{self, BoxStream, StreamExt as _};
 use postern_applications::LinkView;
 use postern_applications::{Catalog, Groups};
@@ -22,10 +20,9 @@ use utoipa::IntoParams;
 use super::last_email::LastEmail;
 use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, SessionView};
 use crate::admin::Admin;
-use crate::administration::{Administration, Dependencies};
 use crate::error::{AdminRefusal, Result, read_optional};
 use crate::field::Field;
-use crate::targets::{AccountRef, Targets, second_factors};
+use crate::targets::{AccountRef, second_factors};
 use crate::views::PAGE_SIZE;
 
 /// The maximum number of words in a search for accounts. The limit keeps searches fast, because each word is compared
@@ -84,14 +81,73 @@ impl AccountQuery {
 #[derive(Clone)]
 pub struct InspectionService {
     admin: Admin,
-    targets: Targets,
-    shared: Arc<Dependencies>,
 }
 
-impl Administration {
+impl Admin {
     /// Returns the use cases for listing and showing accounts.
     pub fn inspection(&self) -> InspectionService {
-        InspectionService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
+        InspectionService { admin: self.clone() }
+    }
+
+    /// Loads the summaries of the accounts with these ids, skipping missing and corrupt accounts.
+    pub async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
+        Ok(self.load_with_summaries(ids).await?.into_iter().map(|(_, summary)| summary).collect())
+    }
+
+    /// Returns each account with its summary, skipping missing and corrupt ones.
+    pub async fn load_with_summaries(
+        &self,
+        ids: &[UserId],
+    ) -> Result<Vec<(FoundAccount, AccountSummary)>, InternalError> {
+        let catalog = self.registry.current().await?;
+        let accounts = self.repository.load_accounts(ids).await?;
+        let last_emails = self.repository.last_emails(&accounts).await?;
+        let mut items = Vec::new();
+        for (found, last_email) in accounts.into_iter().zip(last_emails) {
+            let summary = InternalError::skip_unreadable(self.summarize(&found, last_email, catalog.groups()))?;
+            items.extend(summary.map(|summary| (found, summary)));
+        }
+        Ok(items)
+    }
+
+    /// Returns the ids of up to `limit` matching accounts.
+    pub async fn find_people(&self, query: &AccountQuery, cursor: Option<String>, limit: usize) -> Result<PeoplePage> {
+        let filter = query.parse(self.registry.current().await?.groups())?;
+        Ok(self.people.page(&filter, query.parse_sort()?, self.open_cursor(cursor)?, limit).await?)
+    }
+
+    /// Returns the summary of an account, or `None` if the record belongs to a visitor who has no account.
+    fn summarize(
+        &self,
+        FoundAccount { id, user }: &FoundAccount,
+        last_email: Option<EmailRecord>,
+        groups: &Groups,
+    ) -> Result<Option<AccountSummary>, InternalError> {
+        let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
+        let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
+        let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
+        let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
+
+        Ok(Some(AccountSummary {
+            id: id.to_string(),
+            user_name: account.user_name.to_string(),
+            state: LifecycleState::of(user),
+            status: AccountStatus::of(user, self.backend.now()),
+            display_name: account.display_name.clone(),
+            address: (&address).into(),
+            created_at: account.created_at.rfc3339(),
+            last_used_at: (!user.is_invited()).then(|| last_used_at.rfc3339()),
+            ends_at: account.ends_at.map(Timestamp::rfc3339),
+            disabled_at: account.disabled_since().map(Timestamp::rfc3339),
+            role: user.role().map(|grant| grant.role),
+            factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
+            sessions: sessions.len(),
+            app_passwords: account.organisation.app_passwords.len(),
+            groups: groups.names(&account.organisation.groups),
+            last_email: last_email.map(|record| LastEmail::new(record, self.backend.now())),
+            directory: LinkView::of(user, groups),
+            has_unsent_invitation: account.has_unsent_invitation(),
+        }))
     }
 }
 
@@ -103,8 +159,8 @@ impl InspectionService {
     /// Fails if the admin may not read accounts.
     pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
         self.admin.require(ReadAccounts)?;
-        let page = self.find_people(query, cursor, PAGE_SIZE).await?;
-        let items = self.load_summaries(&page.ids).await?;
+        let page = self.admin.find_people(query, cursor, PAGE_SIZE).await?;
+        let items = self.admin.load_summaries(&page.ids).await?;
         Ok(AccountPage { items, next: page.next, total: page.total })
     }
 
@@ -118,9 +174,9 @@ impl InspectionService {
         query: &AccountQuery,
     ) -> Result<BoxStream<'_, Result<Vec<AccountSummary>, InternalError>>> {
         self.admin.require(ReadAccounts)?;
-        let ids = self.find_people(query, None, usize::MAX).await?.ids;
+        let ids = self.admin.find_people(query, None, usize::MAX).await?.ids;
         let batches = stream::iter(ids).chunks(PAGE_SIZE);
-        Ok(batches.then(move |ids| async move { self.load_summaries(&ids).await }).boxed())
+        Ok(batches.then(move |ids| async move { self.admin.load_summaries(&ids).await }).boxed())
     }
 
     /// Returns a summary of each account in `ids`. Ids that match no account are skipped.
@@ -131,69 +187,7 @@ impl InspectionService {
     pub async fn account_summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
         self.admin.require(ReadAccounts)?;
         let ids: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
-        Ok(self.load_summaries(&ids).await?)
-    }
-
-    /// Loads the summaries of the accounts with these ids, skipping missing and corrupt accounts. The caller must check
-    /// the admin's permission.
-    pub async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
-        Ok(self.load_with_summaries(ids).await?.into_iter().map(|(_, summary)| summary).collect())
-    }
-
-    /// Returns each account with its summary, skipping missing and corrupt ones. The caller checks the permission.
-    pub async fn load_with_summaries(
-        &self,
-        ids: &[UserId],
-    ) -> Result<Vec<(FoundAccount, AccountSummary)>, InternalError> {
-        let catalog = self.shared.registry.current().await?;
-        let accounts = self.shared.repository.load_accounts(ids).await?;
-        let last_emails = self.shared.repository.last_emails(&accounts).await?;
-        let mut items = Vec::new();
-        for (found, last_email) in accounts.into_iter().zip(last_emails) {
-            let summary = InternalError::skip_unreadable(self.summarize(&found, last_email, catalog.groups()))?;
-            items.extend(summary.map(|summary| (found, summary)));
-        }
-        Ok(items)
-    }
-
-    /// Returns the ids of up to `limit` matching accounts. The caller checks the admin's permission.
-    pub async fn find_people(&self, query: &AccountQuery, cursor: Option<String>, limit: usize) -> Result<PeoplePage> {
-        let filter = query.parse(self.shared.registry.current().await?.groups())?;
-        Ok(self.shared.people.page(&filter, query.parse_sort()?, self.targets.open_cursor(cursor)?, limit).await?)
-    }
-
-    /// Returns the summary of an account, or `None` if the record belongs to a visitor who has no account.
-    fn summarize(
-        &self,
-        FoundAccount { id, user }: &FoundAccount,
-        last_email: Option<EmailRecord>,
-        groups: &Groups,
-    ) -> Result<Option<AccountSummary>, InternalError> {
-        let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
-        let sessions = sessions(user, self.shared.backend.settings.session_timeouts, self.shared.backend.now());
-        let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
-        let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
-
-        Ok(Some(AccountSummary {
-            id: id.to_string(),
-            user_name: account.user_name.to_string(),
-            state: LifecycleState::of(user),
-            status: AccountStatus::of(user, self.shared.backend.now()),
-            display_name: account.display_name.clone(),
-            address: (&address).into(),
-            created_at: account.created_at.rfc3339(),
-            last_used_at: (!user.is_invited()).then(|| last_used_at.rfc3339()),
-            ends_at: account.ends_at.map(Timestamp::rfc3339),
-            disabled_at: account.disabled_since().map(Timestamp::rfc3339),
-            role: user.role().map(|grant| grant.role),
-            factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
-            sessions: sessions.len(),
-            app_passwords: account.organisation.app_passwords.len(),
-            groups: groups.names(&account.organisation.groups),
-            last_email: last_email.map(|record| LastEmail::new(record, self.shared.backend.now())),
-            directory: LinkView::of(user, groups),
-            has_unsent_invitation: account.has_unsent_invitation(),
-        }))
+        Ok(self.admin.load_summaries(&ids).await?)
     }
 
     /// Returns the details of an account.
@@ -203,7 +197,7 @@ impl InspectionService {
     /// Fails if the admin may not read accounts, or if no account or more than one matches.
     pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
         self.admin.require(ReadAccounts)?;
-        let found = self.targets.find_account(account).await?;
+        let found = self.admin.find_account(account).await?;
         let (activity, devices) = self.load_activity_and_devices(&found).await?;
         self.account_view(&found, &activity, &devices).await
     }
@@ -214,8 +208,8 @@ impl InspectionService {
         &self,
         found: &FoundAccount,
     ) -> Result<(Vec<Event>, Vec<Device>), InternalError> {
-        let activity = self.shared.activity.list(found.id, self.shared.backend.now()).await?;
-        let devices = InternalError::skip_unreadable(self.shared.grants.devices(found.id, &found.user).await)?;
+        let activity = self.admin.activity.list(found.id, self.admin.backend.now()).await?;
+        let devices = InternalError::skip_unreadable(self.admin.grants.devices(found.id, &found.user).await)?;
         Ok((activity, devices))
     }
 
@@ -226,10 +220,10 @@ impl InspectionService {
         activity: &[Event],
         devices: &[Device],
     ) -> Result<AccountView> {
-        let now = self.shared.backend.now();
-        let catalog = self.shared.registry.refresh().await?;
-        let last_email = self.shared.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
-        let summary = self.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
+        let now = self.admin.backend.now();
+        let catalog = self.admin.registry.refresh().await?;
+        let last_email = self.admin.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
+        let summary = self.admin.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
         let user = &found.user;
 
         let factors = second_factors(user)
@@ -258,7 +252,7 @@ impl InspectionService {
             has_unsent_invitation: summary.has_unsent_invitation,
             factors,
             unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
-            sessions: sessions(user, self.shared.backend.settings.session_timeouts, now)
+            sessions: sessions(user, self.admin.backend.settings.session_timeouts, now)
                 .into_iter()
                 .map(session)
                 .collect(),

@@ -17,7 +17,7 @@ use super::service::{EarlierGroups, InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::digest::plan_digest;
 use crate::error::{AdminError, AdminRefusal, Interruption, Result};
-use crate::limits::MAX_GROUPS;
+use crate::groups::MAX_GROUPS;
 
 /// The invitations that an import will send, after its file or pasted list has been validated.
 struct ImportPlan {
@@ -155,7 +155,7 @@ impl InvitationService {
         for (invitee, PlannedInvitation { invitation, .. }) in people {
             if invitee.user_name.is_none() && UserName::is_random(&invitation.user_name) {
                 let display_name = invitation.display_name.as_deref();
-                let name = user_names::propose(&self.shared.backend, &invitee.address, display_name, &taken).await?;
+                let name = user_names::propose(&self.admin.backend, &invitee.address, display_name, &taken).await?;
                 taken.insert(name.clone());
                 proposals.push((invitee.address, name));
             }
@@ -165,7 +165,7 @@ impl InvitationService {
 
     fn is_external(&self, address: &EmailAddress) -> bool {
         let mailbox = address.without_subaddress();
-        let mut domains = self.shared.backend.settings.own_domains().peekable();
+        let mut domains = self.admin.backend.settings.own_domains().peekable();
         domains.peek().is_some() && !domains.any(|domain| domain.matches(&mailbox))
     }
 
@@ -179,7 +179,7 @@ impl InvitationService {
     ) -> Result<ImportPlan> {
         self.admin.require(SupportAccounts)?;
         let InviteeFile { mut rows, skipped, ignored_columns } =
-            InviteeFile::read(csv, groups, language, &self.shared.backend.settings.time_zone)
+            InviteeFile::read(csv, groups, language, &self.admin.backend.settings.time_zone)
                 .map_err(AdminRefusal::invalid_file)?;
         let gives_grants = rows.iter().any(|(_, invitee)| invitee.needs_administrator());
         if gives_grants && groups.is_empty() && !self.admin.has(ManageAccounts) {
@@ -245,7 +245,7 @@ impl InvitationService {
                 }
                 Ok(staged) => {
                     let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
-                    if let Some(until) = self.shared.emails.next_invitation_at(address, *planned).await? {
+                    if let Some(until) = self.admin.emails.next_invitation_at(address, *planned).await? {
                         problems.push(FileProblem::new(&place, AdminRefusal::TooManyEmails { until }.message()));
                     }
                     *planned += 1;
@@ -281,7 +281,7 @@ impl InvitationService {
         mut report: InvitationReport,
         earlier_groups: EarlierGroups,
     ) -> Result<ImportPlan> {
-        let existing = Arc::clone(self.shared.registry.refresh().await?.groups());
+        let existing = Arc::clone(self.admin.registry.refresh().await?.groups());
         let named = trials.iter().flat_map(|(invitee, _)| &invitee.groups);
         let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
         if existing.count() + new_groups.len() > MAX_GROUPS {

@@ -1,7 +1,6 @@
 //! Sends and revokes invitations. Inviting somebody creates their account, in the state *invited*.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use postern_applications::{Groups, Principal};
 use postern_core::engine::{InternalError, Paged, Transaction};
@@ -24,11 +23,10 @@ use postern_identity::people::{AccountFilter, AccountOrder};
 use super::views::Invitation;
 use crate::account_action::AccountAction;
 use crate::admin::Admin;
-use crate::administration::{Administration, Dependencies};
 use crate::end_date::EndDateChange;
 use crate::error::{AdminError, AdminRefusal, Result};
 use crate::privileges::{is_outside, permissions_to_enable};
-use crate::targets::{AccountRef, Targets, account_mut};
+use crate::targets::{AccountRef, account_mut};
 
 /// The number of invitations on a page.
 const PAGE_SIZE: usize = 200;
@@ -68,14 +66,12 @@ pub(super) enum EarlierGroups {
 #[derive(Clone)]
 pub struct InvitationService {
     pub(super) admin: Admin,
-    targets: Targets,
-    pub(super) shared: Arc<Dependencies>,
 }
 
-impl Administration {
+impl Admin {
     /// Returns the use cases for invitations.
     pub fn invitations(&self) -> InvitationService {
-        InvitationService { admin: self.admin.clone(), targets: self.targets(), shared: self.shared.clone() }
+        InvitationService { admin: self.clone() }
     }
 }
 
@@ -112,13 +108,13 @@ impl InvitationService {
                     self.check_may_invite(address)?;
                 }
 
-                let catalog = self.shared.registry.current().await?;
+                let catalog = self.admin.registry.current().await?;
                 let invitation = PendingInvitation { resent_by, ..invitation };
                 let sent = self.send_invitation(tx, &mut edit, invitation, catalog.groups(), None).await?;
                 self.admin.save(tx, edit).await?;
 
                 if !tx.is_retry() {
-                    self.targets.count_email_to(address).await?;
+                    self.admin.count_email_to(address).await?;
                 }
                 Ok(sent)
             })
@@ -144,9 +140,9 @@ impl InvitationService {
                         .into());
                 }
 
-                revoke_invitation(&self.shared.backend, tx, &mut edit).await?;
-                self.targets
-                    .save(tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
+                revoke_invitation(&self.admin.backend, tx, &mut edit).await?;
+                self.admin
+                    .save_change(tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
                     .await?;
                 Ok(())
             })
@@ -162,13 +158,13 @@ impl InvitationService {
         self.admin.require(ReadAccounts)?;
         let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
         let page = self
-            .shared
+            .admin
             .people
-            .page(&filter, AccountOrder::Address.into(), self.targets.open_cursor(cursor)?, PAGE_SIZE)
+            .page(&filter, AccountOrder::Address.into(), self.admin.open_cursor(cursor)?, PAGE_SIZE)
             .await?;
-        let accounts = self.shared.repository.load_accounts(&page.ids).await?;
-        let catalog = self.shared.registry.refresh().await?;
-        let now = self.shared.backend.now();
+        let accounts = self.admin.repository.load_accounts(&page.ids).await?;
+        let catalog = self.admin.registry.refresh().await?;
+        let now = self.admin.backend.now();
         let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, catalog.groups(), now)).collect();
         Ok(Paged { items, next: page.next })
     }
@@ -179,7 +175,7 @@ impl InvitationService {
     }
 
     fn check_may_invite(&self, address: &EmailAddress) -> Result<(), AdminRefusal> {
-        if is_outside(&self.shared.backend, address) && !self.admin.use_if_held(ManageAccounts) {
+        if is_outside(&self.admin.backend, address) && !self.admin.use_if_held(ManageAccounts) {
             return Err(self.admin.refuse(AdminRefusal::OutsideAddress, ManageAccounts.scope()));
         }
         Ok(())
@@ -194,7 +190,7 @@ impl InvitationService {
             .transact(async |tx| {
                 let staged = self.stage_invitation(tx, invitee, earlier_groups, &BTreeSet::new()).await?;
                 if !tx.is_retry() {
-                    self.targets.count_email_to(&invitee.address).await?;
+                    self.admin.count_email_to(&invitee.address).await?;
                 }
                 Ok(staged)
             })
@@ -209,11 +205,11 @@ impl InvitationService {
         earlier_groups: EarlierGroups,
         taken: &BTreeSet<UserName>,
     ) -> Result<PlannedInvitation> {
-        self.for_trial().stage_invitation(&mut self.shared.backend.begin(), invitee, earlier_groups, taken).await
+        self.for_trial().stage_invitation(&mut self.admin.backend.begin(), invitee, earlier_groups, taken).await
     }
 
     pub(super) fn for_trial(&self) -> Self {
-        Self { admin: self.admin.for_trial(Trial::default()), ..self.clone() }
+        Self { admin: self.admin.for_trial(Trial::default()) }
     }
 
     async fn stage_invitation(
@@ -231,7 +227,7 @@ impl InvitationService {
             None => self.create_invited(tx, invitee, taken).await?,
         };
 
-        let groups = self.targets.stage_groups(tx, &invitee.groups).await?;
+        let groups = self.admin.stage_groups(tx, &invitee.groups).await?;
         let account = account_mut(&mut edit.user)?;
         account.organisation.groups.retain(|id| groups.all.name(*id).is_some());
 
@@ -244,7 +240,7 @@ impl InvitationService {
         // could send an invitation that the help desk cannot revoke.
         let has_grants = has_administrators_grants(&edit.user);
         let needs_administrator =
-            has_grants || invitee.needs_administrator() || is_outside(&self.shared.backend, &invitee.address);
+            has_grants || invitee.needs_administrator() || is_outside(&self.admin.backend, &invitee.address);
         let is_from_administrator =
             self.admin.has(ManageAccounts) && (needs_administrator || self.admin.identity.session.is_none());
 
@@ -307,7 +303,7 @@ impl InvitationService {
         account.display_name = invitee.display_name.clone().or(account.display_name.take());
         account.language = invitee.language.unwrap_or(account.language);
         if let Some(name) = &invitee.user_name {
-            if !user_names::is_available(&self.shared.backend, tx, name, edit.id).await? {
+            if !user_names::is_available(&self.admin.backend, tx, name, edit.id).await? {
                 return Err(AdminRefusal::UserNameTaken.into());
             }
             account.user_name = name.clone();
@@ -324,8 +320,8 @@ impl InvitationService {
             return Err(AdminRefusal::EndDateWithRole.into());
         }
         if change.is_extension() {
-            let catalog = self.shared.registry.refresh().await?;
-            for permission in permissions_to_enable(&self.shared.backend, &catalog, edit.id, &edit.user) {
+            let catalog = self.admin.registry.refresh().await?;
+            for permission in permissions_to_enable(&self.admin.backend, &catalog, edit.id, &edit.user) {
                 self.admin.require(permission)?;
             }
         }
@@ -342,14 +338,14 @@ impl InvitationService {
         invitee: &Invitee,
         taken: &BTreeSet<UserName>,
     ) -> Result<UserEdit<'_>> {
-        let id = self.shared.backend.entropy.id();
+        let id = self.admin.backend.entropy.id();
         let user_name = match &invitee.user_name {
             Some(name) => name.clone(),
-            None => user_names::generate_except(&self.shared.backend, tx, id, &invitee.address, taken).await?,
+            None => user_names::generate_except(&self.admin.backend, tx, id, &invitee.address, taken).await?,
         };
-        let mut edit = self.shared.editor.create(tx, id);
+        let mut edit = self.admin.editor.create(tx, id);
         edit.user.account = Some(Account::new(user_name, invitee.default_language, tx.now));
-        let email = address_factor(&invitee.address, self.shared.backend.entropy.id(), tx.now);
+        let email = address_factor(&invitee.address, self.admin.backend.entropy.id(), tx.now);
         // Mark the address as unverified, because nobody has entered a code that was sent to it yet.
         edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
         Ok(edit)
@@ -358,8 +354,8 @@ impl InvitationService {
     /// Finds the invited account with this email address, and begins a change to it. Returns `None` if no account has
     /// the address.
     async fn edit_invited(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<UserEdit<'_>>> {
-        let Some(found) = self.shared.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
-        let Some(mut edit) = self.shared.editor.edit(tx, found.id).await? else { return Ok(None) };
+        let Some(found) = self.admin.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
+        let Some(mut edit) = self.admin.editor.edit(tx, found.id).await? else { return Ok(None) };
         if !edit.user.is_invited() {
             return Err(Refusal::AddressTaken.into());
         }
@@ -367,7 +363,7 @@ impl InvitationService {
             return Err(Refusal::AccountDisabled.into());
         }
         self.admin.check_target(&edit.user)?;
-        end_withdrawn_invitation(&self.shared.backend, tx, &mut edit).await?;
+        end_withdrawn_invitation(&self.admin.backend, tx, &mut edit).await?;
         Ok(Some(edit))
     }
 
@@ -399,8 +395,8 @@ impl InvitationService {
         let now = tx.now;
         let expires_at = now + limits::INVITATION_LIFETIME;
         let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
-        let ticket = InvitationTicket { user: edit.id, nonce: self.shared.backend.entropy.id() };
-        let link = self.shared.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
+        let ticket = InvitationTicket { user: edit.id, nonce: self.admin.backend.entropy.id() };
+        let link = self.admin.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
 
         let email = InvitationEmail {
             to: Person::new(&edit.user, address.clone()),
@@ -408,7 +404,7 @@ impl InvitationService {
             resent_by: load_issuer(tx, invitation.resent_by).await?,
             note,
             applications: self.application_names(edit, groups).await?,
-            has_organisation: self.shared.backend.settings.has_organisation,
+            has_organisation: self.admin.backend.settings.has_organisation,
             link,
         };
 
@@ -422,9 +418,9 @@ impl InvitationService {
         let names: Vec<String> = groups.names(&account.organisation.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
 
-        let email = i18n::with_language(account.language, || email.render(self.shared.emails.sender(), now));
+        let email = i18n::with_language(account.language, || email.render(self.admin.emails.sender(), now));
         stage_queued_email(tx, edit.id, &email)?;
-        self.shared.emails.stage(tx, email)?;
+        self.admin.emails.stage(tx, email)?;
 
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
@@ -433,8 +429,8 @@ impl InvitationService {
 
     /// Returns the names of the applications that admit an account.
     async fn application_names(&self, edit: &UserEdit<'_>, groups: &Groups) -> Result<Vec<String>, InternalError> {
-        let catalog = self.shared.registry.current().await?;
-        let principal = Principal::of(edit.id, &edit.user, groups, &self.shared.backend.settings)?;
+        let catalog = self.admin.registry.current().await?;
+        let principal = Principal::of(edit.id, &edit.user, groups, &self.admin.backend.settings)?;
         let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, edit.effects.now));
         Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).map(|verdict| verdict.name).collect())
     }
@@ -445,7 +441,7 @@ impl InvitationService {
     ///
     /// As [`Self::invite`], or if the account is not found.
     pub async fn invite_again(&self, account: AccountRef<'_>) -> Result<Invitation> {
-        let mut user = self.targets.find_for(AccountAction::InviteAgain, account).await?.user;
+        let mut user = self.admin.find_for(AccountAction::InviteAgain, account).await?.user;
         let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
         self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
     }

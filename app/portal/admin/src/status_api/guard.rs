@@ -57,7 +57,7 @@ impl FromRequestParts<Operators> for Authenticated {
         match state.authenticator.authenticate(network, Login { user, password }).await {
             Ok(true) => Ok(Self(Arc::clone(state))),
             Ok(false) => {
-                let audit = &state.log_filters.audit;
+                let audit = &state.log_filters.admin.audit_log;
                 audit.count_failure(
                     audit.event(Action::AdminRefused, Actor::ANONYMOUS, Some(network)).detail("password"),
                 );

@@ -118,15 +118,15 @@ async fn account_with_a_role_is_linked_only_singly_and_by_a_person() {
     follow_ada_and_bob(&app).await;
     assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::HasRole, "ada")]);
     let without_roles = with_token(&administrator, &[Permission::ManageAccounts]).await;
-    assert_eq!(without_roles.directory().run(link("ada", ADA)).await.refusal(), AdminRefusal::Forbidden);
+    assert_eq!(without_roles.directory().run(link("ada", ADA)).await.refusal(), AdminRefusal::Forbidden.into());
     let with_roles = with_token(&administrator, Permission::VARIANTS).await;
-    assert_eq!(with_roles.directory().run(link("ada", ADA)).await.refusal(), AdminRefusal::NotWithToken);
+    assert_eq!(with_roles.directory().run(link("ada", ADA)).await.refusal(), AdminRefusal::NotWithToken.into());
     assert_eq!(account(&app, ADA).await.groups, []);
 
     administrator.directory().run(link("ada", ADA)).await.done();
     assert_eq!(groups_of(&app, ADA).await, ["staff"]);
     assert_eq!(account(&app, ADA).await.role, Some(Role::Auditor));
-    assert_eq!(without_roles.directory().unlink(&ADA).await.refusal(), AdminRefusal::Forbidden);
+    assert_eq!(without_roles.directory().unlink(&ADA).await.refusal(), AdminRefusal::Forbidden.into());
 }
 
 #[tokio::test]
@@ -139,9 +139,9 @@ async fn help_desk_reads_the_status_but_neither_runs_nor_unlinks() {
     assert!(help_desk.directory().status().await.done().is_some());
     for request in [DirectoryRequest::Test, DirectoryRequest::Sync, DirectoryRequest::ConfirmPrinted, link("bob", BOB)]
     {
-        assert_eq!(help_desk.directory().run(request).await.refusal(), AdminRefusal::Forbidden);
+        assert_eq!(help_desk.directory().run(request).await.refusal(), AdminRefusal::Forbidden.into());
     }
-    assert_eq!(help_desk.directory().unlink(&BOB).await.refusal(), AdminRefusal::Forbidden);
+    assert_eq!(help_desk.directory().unlink(&BOB).await.refusal(), AdminRefusal::Forbidden.into());
 }
 
 #[tokio::test]
@@ -223,7 +223,7 @@ async fn unlinking_an_account_with_a_role_needs_an_assertion_and_alerts_administ
     let by_cookie = carol.as_admin().await.expect("an administrator");
     assert!(by_cookie.directory().unlink(&ADA).await.refusal().is_step_up());
     let by_token = with_token(&carol.as_admin_with_assertion().await, Permission::VARIANTS).await;
-    assert_eq!(by_token.directory().unlink(&ADA).await.refusal(), AdminRefusal::NotWithToken);
+    assert_eq!(by_token.directory().unlink(&ADA).await.refusal(), AdminRefusal::NotWithToken.into());
 
     let directory = carol.as_admin_with_assertion().await.directory();
     let emails = app.notifications_sent_by(async { directory.unlink(&ADA).await.done() }).await;

@@ -4,6 +4,7 @@ use postern_admin::{AdminRefusal, AuditQuery};
 use postern_core::model::{GroupName, Refusal};
 use postern_identity::Settings;
 use postern_management::GroupFields;
+use postern_management::ManagementRefusal;
 
 use super::{account, count_accounts, follow_ada_and_bob, groups_of, is_disabled};
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account};
@@ -89,11 +90,11 @@ async fn admins_cannot_take_away_rename_or_delete_a_group_from_the_directory() {
     let staff = group("staff");
     assert_eq!(
         admin.groups().remove_member(&ADA, &staff).await.refusal(),
-        AdminRefusal::GroupFromDirectory(group("staff"))
+        ManagementRefusal::GroupFromDirectory(group("staff"))
     );
     let renamed = GroupFields { name: Some("crew".to_owned()), description: None };
-    assert_eq!(admin.groups().change(&staff, &renamed).await.refusal(), AdminRefusal::GroupInFile(group("staff")));
-    assert_eq!(admin.groups().delete(&staff).await.refusal(), AdminRefusal::GroupInFile(group("staff")));
+    assert_eq!(admin.groups().change(&staff, &renamed).await.refusal(), ManagementRefusal::GroupInFile(group("staff")));
+    assert_eq!(admin.groups().delete(&staff).await.refusal(), ManagementRefusal::GroupInFile(group("staff")));
 
     admin.groups().add_member(&ADA, &group("finance")).await.done();
     admin.groups().remove_member(&ADA, &group("finance")).await.done();
@@ -123,7 +124,7 @@ async fn unlinked_account_keeps_its_groups_and_stays_disabled_until_an_admin_ena
     follow_ada_and_bob(&app).await.remove("ada");
     app.sync_directory().await;
     admin.directory().unlink(&ADA).await.done();
-    assert_eq!(admin.directory().unlink(&ADA).await.refusal(), AdminRefusal::NotLinked);
+    assert_eq!(admin.directory().unlink(&ADA).await.refusal(), ManagementRefusal::NotLinked);
     assert!(is_disabled(&app, ADA).await);
     assert_eq!(groups_of(&app, ADA).await, ["staff"]);
 

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use futures::future::LocalBoxFuture;
-use postern_admin::AdminRefusal;
 use postern_core::engine::InternalError;
 use postern_core::model::Role;
 use postern_directory::{EntryProblemKind, Outcome, Report};
+use postern_management::ManagementRefusal;
 use postern_management::{DirectoryRequest, RunResult};
 
 use super::{GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status};
@@ -68,7 +68,7 @@ async fn run_keeps_out_those_of_every_instance_until_it_ends() {
     directory.connect(&other, FakeDirectory::settings(&GROUPS));
     assert_eq!(
         other.portal.organisation.management.directory().run(DirectoryRequest::Sync).await.refusal(),
-        AdminRefusal::DirectoryBusy
+        ManagementRefusal::DirectoryBusy
     );
     let during = status(&other).await;
     assert!(during.running.is_some() && during.consecutive_failures == 0, "{during:?}");
@@ -86,7 +86,7 @@ async fn run_that_has_crashed_is_completed_once_its_lease_has_expired() {
     app.advance_to_just_before(LEASE_DURATION);
     assert_eq!(
         app.portal.organisation.management.directory().run(DirectoryRequest::Sync).await.refusal(),
-        AdminRefusal::DirectoryBusy
+        ManagementRefusal::DirectoryBusy
     );
     app.advance(MILLISECOND);
     assert_next_run_completes(&app).await;

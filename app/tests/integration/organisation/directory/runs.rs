@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use postern_admin::AdminRefusal;
 use postern_core::port::Key;
 use postern_directory::{Entry, EntryProblemKind, Failure, Health, Outcome};
 use postern_identity::accounts::tables;
 use postern_management::DirectoryRequest;
+use postern_management::ManagementRefusal;
 
 use super::{
     BOB, GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status,
@@ -25,7 +25,7 @@ async fn portal_without_a_directory_has_no_runs() {
     let app = TestApp::open().await;
     let admin = &app.portal.organisation.management;
     assert_eq!(admin.directory().status().await.done(), None);
-    assert_eq!(admin.directory().run(DirectoryRequest::Test).await.refusal(), AdminRefusal::NoDirectory);
+    assert_eq!(admin.directory().run(DirectoryRequest::Test).await.refusal(), ManagementRefusal::NoDirectory);
     assert!(!run_if_due(&app).await);
 }
 

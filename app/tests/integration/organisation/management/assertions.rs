@@ -114,7 +114,7 @@ async fn token_can_disable_an_account_with_a_role_and_do_nothing_else_to_it() {
         (AccountAction::Delete, ""),
     ] {
         let outcome = by_token.apply(&BOB, &AccountOperation::new(action, value)).await;
-        assert_eq!(outcome.map(drop).refusal(), AdminRefusal::NotWithToken, "{action:?}");
+        assert_eq!(outcome.map(drop).refusal(), AdminRefusal::NotWithToken.into(), "{action:?}");
     }
     by_token.accounts().disable(&BOB).await.done();
 }

@@ -4,6 +4,7 @@ use postern_admin::{AccountAction, AccountQuery, AdminRefusal, Field};
 use postern_core::model::{GroupName, Language, Refusal, Role, UserId};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
+use postern_management::ManagementRefusal;
 use postern_management::{MAX_BULK, Reminder, Selection, Skip};
 
 use crate::harness::accounts::{BOB, HOUR, email_account, invitation_token, with_totp};
@@ -46,7 +47,7 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
         let preview = admin.people().preview_bulk_action(action, group, Selection::People(people.clone())).await.done();
         let predicted: Vec<_> = preview.entries.into_iter().map(|entry| (entry.person.id, entry.skip)).collect();
         assert!(predicted.iter().any(|(_, skip)| skip.is_none()), "{action:?}");
-        assert_eq!(predicted[4].1, Some(Skip::Refused(AdminRefusal::NoAccount)));
+        assert_eq!(predicted[4].1, Some(Skip::Refused(AdminRefusal::NoAccount.into())));
         assert_eq!(admin.people().apply_bulk_action(action, group, &people).await.done(), predicted, "{action:?}");
     }
 }
@@ -95,7 +96,7 @@ async fn action_that_is_not_for_several_people_is_refused() {
     let refused =
         app.portal.organisation.management.people().apply_bulk_action(AccountAction::Delete, None, &[bob]).await;
 
-    assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Action));
+    assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Action).into());
 }
 
 #[tokio::test]
@@ -126,7 +127,7 @@ async fn unknown_group_is_refused_and_not_created() {
         .people()
         .apply_bulk_action(AccountAction::AddGroup, Some(&group), &[bob])
         .await;
-    assert_eq!(refused.refusal(), AdminRefusal::NoGroup(group));
+    assert_eq!(refused.refusal(), ManagementRefusal::NoGroup(group));
     assert_eq!(app.portal.organisation.management.groups().list().await.done(), []);
 }
 
@@ -135,7 +136,10 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
     let app = TestApp::open().await;
     let admin = &app.portal.organisation.management;
     with_totp(&app).await;
-    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::NoReminderNeeded);
+    assert_eq!(
+        admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(),
+        ManagementRefusal::NoReminderNeeded
+    );
 
     let passkey = Reminder {
         application: Some("Payroll".to_owned()),
@@ -149,7 +153,7 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
     assert!(text.contains("From ") && text.contains("you need a passkey to open Payroll"), "{text}");
 
     invite(&app, BOB).await;
-    assert_eq!(admin.email().remind(&BOB, &passkey).await.refusal(), AdminRefusal::NeverSignedIn);
+    assert_eq!(admin.email().remind(&BOB, &passkey).await.refusal(), ManagementRefusal::NeverSignedIn);
     admin.accounts().disable(&ADA).await.done();
     assert_eq!(admin.email().remind(&ADA, &passkey).await.refusal(), Refusal::AccountDisabled.into());
 }
@@ -165,15 +169,16 @@ async fn person_who_has_missed_enrolment_is_reminded_only_in_a_new_window() {
 
     let selection = Selection::People(vec![ada]);
     let preview = admin.people().preview_bulk_action(AccountAction::Remind, None, selection).await.done();
-    assert_eq!(preview.entries[0].skip, Some(Skip::Refused(AdminRefusal::EnrolmentMissed)));
+    assert_eq!(preview.entries[0].skip, Some(Skip::Refused(ManagementRefusal::EnrolmentMissed)));
 
     // A trial does not store the window that its change opens first.
-    let trial = admin.clone().map(|mut it| {
-        it.admin = it.for_trial(postern_identity::audit::Trial::default());
-        it
-    });
+    let mut trial = admin.clone();
+    trial.begin_trial(postern_identity::audit::Trial::default());
     trial.email().remind(&ADA, &Reminder { follows_new_window: true, ..Reminder::PASSKEY }).await.done();
-    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::EnrolmentMissed);
+    assert_eq!(
+        admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(),
+        ManagementRefusal::EnrolmentMissed
+    );
 
     admin.accounts().open_enrolment_window(&ADA).await.done();
     admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.done();
@@ -196,7 +201,7 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
     let subaddress = Invitee::new("ada.byron+1@example.org".parse().expect("an address"), Language::English);
     assert_eq!(admin.invitations().invite(subaddress).await.refusal(), refusal);
     let results = admin.people().apply_bulk_action(AccountAction::ResendInvitation, None, &[ada, bob]).await.done();
-    assert_eq!(results, [(ada, Some(Skip::Refused(refusal))), (bob, None)]);
+    assert_eq!(results, [(ada, Some(Skip::Refused(refusal.into()))), (bob, None)]);
     assert_eq!(app.emails().await.iter().filter(|email| email.to.to_string() != BOB).count(), 10);
 
     app.advance(HOUR * 24);
@@ -225,7 +230,7 @@ async fn eleventh_reminder_in_a_day_is_refused() {
     }
 
     let refusal = admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal();
-    assert_eq!(refusal, AdminRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
+    assert_eq!(refusal, AdminRefusal::TooManyEmails { until: app.now() + HOUR * 24 }.into());
 }
 
 #[tokio::test]
@@ -287,6 +292,6 @@ mod slow {
 
         let too_many = vec![UserId::from([1; 16]); MAX_BULK + 1];
         let refused = admin.people().apply_bulk_action(AccountAction::Disable, None, &too_many).await;
-        assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Person));
+        assert_eq!(refused.refusal(), AdminRefusal::Invalid(Field::Person).into());
     }
 }

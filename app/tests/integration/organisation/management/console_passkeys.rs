@@ -151,7 +151,7 @@ async fn only_another_administrator_confirms_a_key_by_its_approval_code() {
     assert_eq!(own.accounts().approve_passkey(&ADA, &approval_code).await.refusal(), AdminRefusal::OwnAccount);
     assert_eq!(
         own.roles().grant_role(&ADA, Role::Administrator, Some(&approval_code)).await.refusal(),
-        AdminRefusal::OwnAccount
+        AdminRefusal::OwnAccount.into()
     );
     assert!(!opens_console(&app, &mut spare).await);
 

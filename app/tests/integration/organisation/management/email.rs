@@ -4,13 +4,14 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_admin::{AdminRefusal, AuditQuery, EmailStatus, LastEmail};
+use postern_admin::{AuditQuery, EmailStatus, LastEmail};
 use postern_core::model::{Email, EmailKind, Language};
 use postern_core::port::{DeliveryError, Mailer, Store};
 use postern_identity::accounts::tables;
 use postern_identity::admission::Invitee;
 use postern_identity::email::CodeForm;
 use postern_management::MailStatus;
+use postern_management::ManagementRefusal;
 
 use crate::harness::{ADA, ResultExt, TestApp, address};
 
@@ -288,7 +289,7 @@ async fn failed_test_email_returns_the_reply_and_is_not_shown_as_waiting() {
         RecordingMailer { error: Some(|| DeliveryError::Transient("timed out".to_owned())), ..Default::default() };
     let refused = app.portal.organisation.management.email().send_test(&mailer, &address(ADA), None).await.refusal();
 
-    assert_eq!(refused, AdminRefusal::TestEmailFailed { reply: "timed out".to_owned() });
+    assert_eq!(refused, ManagementRefusal::TestEmailFailed { reply: "timed out".to_owned() });
     assert_eq!(outcome(&app).await, (EmailKind::Test, EmailStatus::Expired));
     assert_eq!(app.portal.organisation.management.email().status().await.expect("a status"), MailStatus::default());
 }
@@ -310,7 +311,7 @@ async fn eleventh_test_email_in_ten_minutes_is_refused() {
     }
     let until = app.now() + Duration::from_mins(10);
 
-    assert_eq!(send(10).await.refusal(), AdminRefusal::TooManyTestEmails { until });
+    assert_eq!(send(10).await.refusal(), ManagementRefusal::TooManyTestEmails { until });
     assert_eq!(mailer.emails.lock().expect("a lock").len(), 10);
 
     app.clock.set(until);

@@ -4,6 +4,7 @@ use postern_admin::{AccountAction, AccountOperation, AdminRefusal, AuditQuery};
 use postern_core::factor::passkey;
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_management::Management;
+use postern_management::ManagementRefusal;
 use postern_management::{Authorizer, NewAdminToken};
 use postern_testing::Authenticator;
 use strum::VariantArray as _;
@@ -24,11 +25,11 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let (ada, mut key) = with_key(&app).await;
     let approval_code = ada.approval_code(ada.factor(&passkey::KIND).await.expect("a key")).await;
     admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
-    assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::Forbidden));
+    assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::Forbidden.into()));
     let ticket = app.issue_recovery_token(ADA).await;
     admin.roles().grant_role(&ADA, Role::Auditor, None).await.done();
     assert!(app.visitor().await.redeem(&ticket).await.is_err(), "the help desk may have issued the link");
-    assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::KeyNotConfirmed));
+    assert_eq!(ada.as_admin().await.err(), Some(ManagementRefusal::KeyNotConfirmed));
     admin.accounts().approve_passkey(&ADA, &approval_code).await.done();
     ada.step_up_with(&mut key).await;
     assert!(ada.as_admin().await.is_ok());
@@ -41,7 +42,11 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     assert_eq!((other.level().await, other.as_admin().await.err()), (3, Some(step_up())));
 
     admin.roles().grant_role(&ADA, Role::Administrator, None).await.done();
-    assert_eq!(ada.as_admin().await.err(), Some(AdminRefusal::KeyNotConfirmed), "a promotion needs a new confirmation");
+    assert_eq!(
+        ada.as_admin().await.err(),
+        Some(ManagementRefusal::KeyNotConfirmed),
+        "a promotion needs a new confirmation"
+    );
 }
 
 #[tokio::test]
@@ -92,9 +97,9 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     for result in [
         admin.roles().revoke_role(&ADA).await,
         admin.roles().grant_role(&ADA, Role::Auditor, None).await,
-        admin.accounts().disable(&ADA).await,
+        admin.accounts().disable(&ADA).await.map_err(Into::into),
     ] {
-        assert_eq!(result.refusal(), AdminRefusal::LastAdministrator);
+        assert_eq!(result.refusal(), AdminRefusal::LastAdministrator.into());
     }
 
     sign_in_admin(&app, BOB, Role::Administrator).await;
@@ -128,7 +133,7 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
 
     let permissions = async |token: &str| {
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;
-        assert_eq!(service.admin_tokens().create(new(1)).await.refusal(), AdminRefusal::Forbidden);
+        assert_eq!(service.admin_tokens().create(new(1)).await.refusal(), AdminRefusal::Forbidden.into());
         let permissions = Permission::VARIANTS.iter().copied();
         Some(permissions.filter(|permission| service.has(*permission)).collect::<Vec<_>>())
     };
@@ -204,7 +209,10 @@ async fn admin_token_cannot_make_a_role_work() {
     let approval_code = bob.approval_code(bob.register(&mut Authenticator::new(2)).await).await;
     let service = with_token(&app, &create_token(&ada).await).await.expect("a valid token");
 
-    assert_eq!(service.roles().grant_role(&BOB, Role::Administrator, None).await.refusal(), AdminRefusal::NotWithToken);
+    assert_eq!(
+        service.roles().grant_role(&BOB, Role::Administrator, None).await.refusal(),
+        AdminRefusal::NotWithToken.into()
+    );
     assert_eq!(service.accounts().approve_passkey(&BOB, &approval_code).await.refusal(), AdminRefusal::NotWithToken);
     service.accounts().disable(&BOB).await.done();
     assert_eq!(service.accounts().enable(&BOB).await.refusal(), AdminRefusal::NotWithToken);
@@ -235,7 +243,7 @@ async fn copied_cookie_cannot_use_the_role_to_outlast_a_report() {
         (AccountAction::Delete, ""),
     ] {
         let result = Box::pin(admin.apply(&ADA, &AccountOperation::new(action, value))).await;
-        assert_eq!(result.refusal(), AdminRefusal::OwnAccount, "{action:?}");
+        assert_eq!(result.refusal(), AdminRefusal::OwnAccount.into(), "{action:?}");
     }
 
     assert_eq!(report(&app, &link).await.suspended.len(), 1);

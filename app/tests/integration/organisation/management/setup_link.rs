@@ -24,7 +24,7 @@ pub const LINK_LIFETIME: Duration = Duration::from_mins(30);
 impl TestApp {
     /// Returns the ticket of a new set-up link, unless the portal has an administrator.
     pub async fn try_issue_setup_link(&self) -> Option<String> {
-        let root = self.portal.organisation.management.for_command("root");
+        let root = self.portal.organisation.management.for_admin(self.portal.admin.for_command("root"));
         let link = self.portal.organisation.setup.issue_link(root.actor()).await.expect("a store")?;
         let ticket = link.url.expose().strip_prefix("https://door.example.org/setup#ticket=");
         Some(ticket.expect("a link to /setup").to_owned())

@@ -1,10 +1,10 @@
 //! Executes the commands for accounts, invitations and the audit log. Like the console and the admin API, these
-//! commands work only through an [`Administration`], so they follow the same rules and record the same audit events.
+//! commands work only through an [`Admin`], so they follow the same rules and record the same audit events.
 
 use std::fmt::Debug;
 
 use futures::TryStreamExt as _;
-use postern_admin::Administration;
+use postern_admin::Admin;
 use postern_admin::{
     AccountAction, AccountOperation, AccountQuery, ActionOutcome, AuditQuery, ExportFormat, Result, parse_end_date,
 };
@@ -20,7 +20,7 @@ use crate::reply::{Output, Reply, load_all, send_chunks};
 use crate::text;
 
 pub async fn accounts(
-    admin: &Administration,
+    admin: &Admin,
     command: AccountsCommand,
     mail_failure: Option<String>,
     replies: &Sender<Reply>,
@@ -48,7 +48,7 @@ pub async fn accounts(
     })
 }
 
-async fn apply(admin: &Administration, account: &str, operation: &AccountOperation) -> Result<Output> {
+async fn apply(admin: &Admin, account: &str, operation: &AccountOperation) -> Result<Output> {
     let action = operation.action;
     if action == AccountAction::Delete {
         let lookup = admin.diagnosis().applications_without_logout(&account).await;
@@ -85,9 +85,9 @@ fn account_state(state: LifecycleState, remedy: &str) -> Output {
     Output { text: format!("Done. The account is still disabled: {remedy} to let it sign in.\n"), ..Output::done() }
 }
 
-async fn invite(admin: &Administration, args: InviteArgs) -> Result<Output> {
+async fn invite(admin: &Admin, args: InviteArgs) -> Result<Output> {
     let InviteArgs { addresses, file, username: user_name, mut groups, language, until } = args;
-    let ends_at = until.map(|text| parse_end_date(&text, admin.time_zone())).transpose()?;
+    let ends_at = until.map(|text| parse_end_date(&text, &admin.backend.settings.time_zone)).transpose()?;
     groups.sort();
     groups.dedup();
     let default_language = language.unwrap_or_default();
@@ -115,13 +115,13 @@ async fn invite(admin: &Administration, args: InviteArgs) -> Result<Output> {
         None => service.invite_all(invitees).await?,
     };
     let mut output = Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines()));
-    if admin.shared.backend.settings.holds_emails {
+    if admin.backend.settings.holds_emails {
         output.text += "No email was sent. To get somebody's link, run `postern mail show` with their address.\n";
     }
     Ok(output)
 }
 
-pub async fn invitations(admin: &Administration, command: InvitationsCommand) -> Result<Output> {
+pub async fn invitations(admin: &Admin, command: InvitationsCommand) -> Result<Output> {
     let service = admin.invitations();
     Ok(match command {
         InvitationsCommand::List => {
@@ -136,7 +136,7 @@ pub async fn invitations(admin: &Administration, command: InvitationsCommand) ->
     })
 }
 
-pub async fn audit(admin: &Administration, command: AuditCommand, replies: &Sender<Reply>) -> Result<Output> {
+pub async fn audit(admin: &Admin, command: AuditCommand, replies: &Sender<Reply>) -> Result<Output> {
     let AuditCommand::Export { account, application, action, since, until, csv } = command else {
         let result = admin.audit().verify().await?;
         return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });

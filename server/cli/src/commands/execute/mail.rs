@@ -1,10 +1,10 @@
 //! Executes `postern mail show`, which reads the emails that a portal without a mail server is holding. The console and
-//! the admin API must not read them, so this code is not part of [`Administration`].
+//! the admin API must not read them, so this code is not part of [`Admin`].
 
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-use postern_admin::{Administration, Invitation};
+use postern_admin::{Admin, Invitation};
 use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::model::{EmailAddress, EmailKind};
 use postern_identity::accounts::tables;
@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 use crate::reply::{CommandError, Output};
 use crate::text::{self, sanitize};
 
-pub async fn show(admin: &Administration, to: &EmailAddress) -> Result<Output, CommandError> {
-    if !admin.shared.backend.settings.holds_emails {
+pub async fn show(admin: &Admin, to: &EmailAddress) -> Result<Output, CommandError> {
+    if !admin.backend.settings.holds_emails {
         let message = "this portal does not hold its emails, because mail.hold is not set".to_owned();
         return Err(CommandError::Refused { code: "not-holding", message });
     }
@@ -41,12 +41,12 @@ pub async fn show(admin: &Administration, to: &EmailAddress) -> Result<Output, C
 /// Builds the output for a new invitation. If the portal holds its emails instead of sending them, the output includes
 /// the invitation link.
 pub async fn invitation_output(
-    admin: &Administration,
+    admin: &Admin,
     to: &EmailAddress,
     invitation: &Invitation,
 ) -> Result<Output, InternalError> {
     let mut output = Output::new(invitation, text::invitation);
-    if !admin.shared.backend.settings.holds_emails {
+    if !admin.backend.settings.holds_emails {
         return Ok(output);
     }
 
@@ -65,28 +65,28 @@ pub async fn invitation_output(
 }
 
 /// Returns the link in an invitation, unless it was replaced, revoked or used.
-async fn working_link(admin: &Administration, email: &HeldEmail) -> Result<Option<String>, InternalError> {
-    let backend = &admin.shared.backend;
+async fn working_link(admin: &Admin, email: &HeldEmail) -> Result<Option<String>, InternalError> {
+    let backend = &admin.backend;
     // Take the last match. The inviter's personal note comes before the real link, and could contain a fake link.
     let path = format!("{INVITATION}#ticket=");
     let Some(link) = email.text.expose().split_whitespace().rfind(|word| word.contains(&path)) else { return Ok(None) };
     let ticket = link.split_once(&path).and_then(|(_, text)| backend.open_link(&tables::invitation_ticket(), text));
     let Some(ticket) = ticket else { return Ok(None) };
 
-    let user = admin.shared.repository.load_or_default(ticket.user, backend.now()).await?;
+    let user = admin.repository.load_or_default(ticket.user, backend.now()).await?;
     let invitation = none_if_refused(check_invitation_link(&mut backend.begin(), &ticket, &user).await)?;
     Ok(invitation.map(|_| sanitize(link)))
 }
 
 /// Returns the emails that are held for an address. The audit event is recorded first, so that nobody can read an email
 /// without leaving a trace.
-async fn read(admin: &Administration, to: &EmailAddress) -> Result<Vec<HeldEmail>, InternalError> {
-    admin.shared.audit.record(admin.event(Action::HeldEmailsRead).address(to)).await?;
-    HeldEmails::new(Arc::clone(&admin.shared.backend)).read(to).await
+async fn read(admin: &Admin, to: &EmailAddress) -> Result<Vec<HeldEmail>, InternalError> {
+    admin.audit_log.record(admin.event(Action::HeldEmailsRead).address(to)).await?;
+    HeldEmails::new(Arc::clone(&admin.backend)).read(to).await
 }
 
-fn describe(admin: &Administration, email: &HeldEmail, is_outdated: bool) -> String {
-    let zone = admin.time_zone();
+fn describe(admin: &Admin, email: &HeldEmail, is_outdated: bool) -> String {
+    let zone = &admin.backend.settings.time_zone;
     let time = |at| format!("{} {} {}", zone.iso_day(at), zone.time_of_day(at), zone.abbreviation(at));
     let header = [
         format!("Subject:  {}", email.subject.expose()),

@@ -1,6 +1,6 @@
 //! Executes the requests of commands, either in the running portal or directly in the command's own process.
 //!
-//! The module `accounts` does only what the console can do too, through [`Administration`]. The rest is reserved for
+//! The module `accounts` does only what the console can do too, through [`Admin`]. The rest is reserved for
 //! the command line: this file handles the store as a whole and the secrets and users of MFA API keys, and `mail` reads
 //! the emails that a portal without a mail server holds.
 
@@ -11,7 +11,7 @@ mod loss;
 mod mail;
 
 use data_encoding::BASE64;
-use postern_admin::Administration;
+use postern_admin::Admin;
 use postern_admin::status_api::Process;
 use postern_backup_files::Export;
 use postern_core::engine::InternalError;
@@ -97,8 +97,7 @@ async fn dispatch(
         Request::Audit(command) => accounts::audit(admin, command, replies).await?,
         Request::Mail(MailCommand::Show { to }) => mail::show(admin, &to).await?,
         Request::Organisation(request) => {
-            Box::pin(organisation::execute(&services.organisation, &services.backend.settings, request, user, replies))
-                .await?
+            Box::pin(organisation::execute(&services.organisation, request, admin, replies)).await?
         }
         Request::ApiKeys(command) => api_keys(mfa_api, admin, command).await?,
         Request::RotateApiKey { old_key, old_secret, new_key, new_secret } => {
@@ -165,7 +164,7 @@ async fn dispatch(
     }))
 }
 
-async fn api_keys(mfa_api: &MfaApi, admin: &Administration, command: ApiKeysCommand) -> Result<Output, CommandError> {
+async fn api_keys(mfa_api: &MfaApi, admin: &Admin, command: ApiKeysCommand) -> Result<Output, CommandError> {
     let service = admin.api_keys();
     let actor = admin.actor();
     let done = |()| Output::done();

@@ -22,7 +22,7 @@ pub async fn execute(
     admin: &Management,
     command: DirectoryCommand,
     replies: &Sender<Reply>,
-) -> postern_admin::Result<Output> {
+) -> postern_management::Result<Output> {
     let request = match command {
         DirectoryCommand::Status => {
             return Ok(Output::done_with(&admin.directory().details().await?));
@@ -58,7 +58,7 @@ async fn finish_with_progress(run: DirectoryRun, replies: &Sender<Reply>) -> Res
 }
 
 /// Collects the facts about the directory that `doctor` needs, and returns them as a [`DirectorySummary`].
-pub async fn summarize(admin: &Management) -> postern_admin::Result<Output> {
+pub async fn summarize(admin: &Management) -> postern_management::Result<Output> {
     let summary = DirectorySummary {
         is_connected: admin.directory().status().await?.is_some(),
         linked_accounts: admin.directory().linked_accounts().await?,

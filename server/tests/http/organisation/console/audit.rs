@@ -28,7 +28,7 @@ fn sentences(page: &TestResponse) -> Vec<String> {
 #[tokio::test]
 async fn sentence_links_to_a_person_until_the_account_is_deleted() {
     let (app, mut browser) = portal().await;
-    let admin = app.services().organisation.management.for_command("root");
+    let admin = app.services().organisation.management.for_admin(app.services().admin.for_command("root"));
     admin.accounts().set_display_name(&GRACE, "Grace <b>Hopper").await.expect("a name");
     admin.accounts().disable(&GRACE).await.expect("a change");
     let id = admin.inspection().account(&GRACE).await.expect("an account").id;

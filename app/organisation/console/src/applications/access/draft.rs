@@ -5,12 +5,13 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminRefusal, Field, Result};
+use postern_admin::{AdminRefusal, Field};
 use postern_applications::rules::{Member, PathPrefix};
 use postern_applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
 use postern_core::rules::AllowListEntry;
 use postern_management::ApplicationView;
 use postern_management::Management;
+use postern_management::{ManagementRefusal, Result};
 use serde::{Deserialize, Serialize};
 
 use crate::applications::baseline::Baseline;
@@ -221,7 +222,7 @@ impl Draft {
     /// that contradicts another field is refused, because a default value could grant access by accident.
     pub async fn settings(&self, admin: &Management, application: &ApplicationView) -> Result<ApplicationFields> {
         if self.version != application.settings.version() {
-            return Err(AdminRefusal::ApplicationChanged.into());
+            return Err(ManagementRefusal::ApplicationChanged.into());
         }
 
         let unchanged = ApplicationFields::default();
@@ -250,12 +251,12 @@ impl Draft {
         })
     }
 
-    fn level(&self) -> Result<u8, AdminRefusal> {
-        self.level.ok_or(AdminRefusal::InvalidApplication(InvalidField::Level))
+    fn level(&self) -> Result<u8, ManagementRefusal> {
+        self.level.ok_or(ManagementRefusal::InvalidApplication(InvalidField::Level))
     }
 
-    fn fresh(&self) -> Result<u64, AdminRefusal> {
-        self.fresh.ok_or(AdminRefusal::InvalidApplication(InvalidField::Fresh))
+    fn fresh(&self) -> Result<u64, ManagementRefusal> {
+        self.fresh.ok_or(ManagementRefusal::InvalidApplication(InvalidField::Fresh))
     }
 
     /// Returns how recently a person must have verified (`fresh`), as a duration. Zero means that the draft sets no
@@ -284,7 +285,7 @@ impl Draft {
         }
 
         if who.len() > MAX_MEMBERS {
-            return Err(AdminRefusal::InvalidApplication(InvalidField::Who).into());
+            return Err(ManagementRefusal::InvalidApplication(InvalidField::Who).into());
         }
         // Keep the order of the saved list, so that the order of the checkboxes does not count as a change.
         who.sort_by_key(|entry| saved.iter().position(|it| it == entry).unwrap_or(usize::MAX));

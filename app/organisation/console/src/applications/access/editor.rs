@@ -24,16 +24,16 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
     admin.require(ManageApplications)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
-        return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
+        return Ok(back_to(&application, ManagementRefusal::ApplicationReadOnly));
     }
     if application.connection != ConnectionKind::ReverseProxy {
-        return Err(AdminRefusal::NoApplication.into());
+        return Err(ManagementRefusal::NoApplication.into());
     }
     let draft = Draft::of_rule(&application, link.rule);
     // The link names the rule by its position. If the settings have changed since, another rule may be in that
     // position.
     if link.rule.is_some() && (link.version != draft.version || draft.saved_rule(&application).is_none()) {
-        return Ok(back_to(&application, AdminRefusal::ApplicationChanged));
+        return Ok(back_to(&application, ManagementRefusal::ApplicationChanged));
     }
     reply(&admin, frame, &application, draft, None).await
 }
@@ -44,7 +44,7 @@ pub async fn reply(
     mut frame: Frame,
     application: &ApplicationView,
     draft: Draft,
-    refusal: Option<AdminRefusal>,
+    refusal: Option<ManagementRefusal>,
 ) -> UiResult {
     let candidates = Candidates::load(admin, &draft).await?;
     let status = if refusal.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };

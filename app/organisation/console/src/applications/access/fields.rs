@@ -61,8 +61,8 @@ pub fn parse_initial_fields(
     everyone: &Text,
     groups: &[String],
     level: &Text,
-) -> Result<ApplicationFields, AdminRefusal> {
-    let level = level.text().parse().map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Level))?;
+) -> Result<ApplicationFields, ManagementRefusal> {
+    let level = level.text().parse().map_err(|_| ManagementRefusal::InvalidApplication(InvalidField::Level))?;
     let everyone = everyone.is_checked().then_some(Member::Everyone);
     let who = everyone.into_iter().chain(groups.iter().map(Member::Group));
     let who = who.map(|entry| entry.to_string()).collect();

@@ -42,6 +42,6 @@ async fn load_draft(admin: &Management) -> Result<(Draft, ApplicationView)> {
 }
 
 /// Redirects to an application's page, which says why nothing was changed.
-fn back_to(application: &ApplicationView, refusal: AdminRefusal) -> Reply {
+fn back_to(application: &ApplicationView, refusal: ManagementRefusal) -> Reply {
     Reply::flash(refusal, paths::APPLICATION).for_id(&application.id)
 }

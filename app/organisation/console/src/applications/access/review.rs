@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use postern_admin::AdminError;
 use postern_management::{ChangeReport, LevelStart, ReviewedChange};
 use postern_web::ui::flash::FlashContent;
 
@@ -65,12 +64,12 @@ async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
     admin.require(ManageApplications)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
-        return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
+        return Ok(back_to(&application, ManagementRefusal::ApplicationReadOnly));
     }
 
     let has_form = matches!(draft.change, ChangeKind::Application | ChangeKind::Rule);
     if draft.version != application.settings.version() {
-        let refusal = AdminRefusal::ApplicationChanged;
+        let refusal = ManagementRefusal::ApplicationChanged;
         if !has_form {
             return Ok(back_to(&application, refusal));
         }
@@ -88,10 +87,10 @@ async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
 
     match Review::load(&admin, &draft, &application).await {
         Ok(review) => Ok(page_reply(review.question().title, view(frame, &review))),
-        Err(AdminError::Refused(refusal)) if has_form => {
+        Err(ManagementError::Refused(refusal)) if has_form => {
             editor::reply(&admin, frame, &application, draft, Some(refusal)).await
         }
-        Err(AdminError::Refused(refusal)) => Ok(back_to(&application, refusal)),
+        Err(ManagementError::Refused(refusal)) => Ok(back_to(&application, refusal)),
         Err(error) => Err(error.into()),
     }
 }

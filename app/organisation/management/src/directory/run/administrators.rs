@@ -18,7 +18,7 @@ impl DirectoryRun {
         accounts: &[KnownAccount],
     ) -> Result<Option<EntryProblem>, InternalError> {
         let ids: Vec<_> = accounts.iter().filter(|account| account.has_role).map(|account| account.id).collect();
-        let mut administrators = self.service.shared.repository.load_accounts(&ids).await?;
+        let mut administrators = self.service.admin.repository.load_accounts(&ids).await?;
         administrators.retain(|it| it.user.role().is_some_and(|grant| grant.role == Role::Administrator));
         if administrators.iter().any(|it| has_console_passkey(&it.user) && it.user.ends_at().is_none()) {
             return Ok(None);

@@ -1,12 +1,12 @@
 //! Checks whether the admin has confirmed a plan's waiting changes, and records the confirmation.
 
+use postern_admin::Result;
 use postern_core::engine::InternalError;
 use postern_directory::plan::Plan;
 use postern_identity::audit::Action;
 
 use super::{DirectoryRequest, DirectoryRun};
-use crate::directory::service::DirectoryService;
-use postern_admin::{AdminError, Result};
+use postern_admin::AdminError;
 
 /// Whether a request confirms the changes that are waiting.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,12 +52,12 @@ impl DirectoryRun {
     }
 
     async fn commit_confirmation(&self, changes: usize) -> Result<()> {
-        let DirectoryService { admin, shared, .. } = &self.service;
+        let admin = &self.service.admin;
         admin
             .transact(async |tx| {
                 admin.authorise_again(tx).await?;
                 self.active.stage_confirmation(tx).await?;
-                shared.audit.stage(tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
+                admin.audit_log.stage(tx, admin.event(Action::DirectoryConfirmed).detail(changes))?;
                 Ok(())
             })
             .await

@@ -5,8 +5,7 @@ mod background;
 mod confirmation;
 mod planning;
 
-use std::sync::Arc;
-
+use crate::error::{ManagementRefusal, Result};
 use postern_core::engine::InternalError;
 use postern_core::model::EmailAddress;
 use postern_core::model::Permission::ManageAccounts;
@@ -18,8 +17,8 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
 use self::confirmation::Confirmation;
+use super::apply::Applier;
 use super::service::DirectoryService;
-use postern_admin::{AdminRefusal, Result};
 
 /// The kind of directory run that an admin has requested.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,9 +81,9 @@ impl DirectoryService {
             }
             _ => self.admin.require(ManageAccounts)?,
         }
-        self.sync.settings().ok_or(AdminRefusal::NoDirectory)?;
+        self.sync.settings().ok_or(ManagementRefusal::NoDirectory)?;
         if let DirectoryRequest::Link { address, .. } = &request
-            && let Some(found) = self.shared.repository.find_by_address(address, self.shared.backend.now()).await?
+            && let Some(found) = self.admin.repository.find_by_address(address, self.admin.backend.now()).await?
         {
             self.admin.check_target(&found.user)?;
         }
@@ -93,7 +92,7 @@ impl DirectoryService {
         // longer ask.
         self.admin.require_assertion_if_needed()?;
         let active = self.sync.begin(request.kind(), self.admin.actor().name.clone()).await?;
-        Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(AdminRefusal::DirectoryBusy)? })
+        Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(ManagementRefusal::DirectoryBusy)? })
     }
 
     /// Begins and finishes a run.
@@ -113,8 +112,7 @@ impl DirectoryService {
         let Some(active) = self.sync.begin(RunKind::Scheduled, None).await? else { return Ok(None) };
 
         // No admin started this run, so the audit log attributes all of it to the directory.
-        let admin = self.as_directory.admin.clone();
-        let service = Self { admin, as_admin: Arc::clone(&self.as_directory), ..self.clone() };
+        let service = Self { admin: self.as_directory().admin, ..self.clone() };
         DirectoryRun { service, request: DirectoryRequest::Sync, active }.finish().await.map(Some)
     }
 }
@@ -158,7 +156,7 @@ impl DirectoryRun {
         run.read = Some(summary);
 
         let entries = Entries::new(entries);
-        let catalog = self.service.shared.registry.refresh().await?;
+        let catalog = self.service.admin.registry.refresh().await?;
         let accounts = self.known_accounts(&catalog).await?;
         if let Err(error) = entries.check_id_attribute(&accounts) {
             run.fail(Failure::Read(error));
@@ -190,7 +188,7 @@ impl DirectoryRun {
             plan.confirm();
         }
         if !plan.hold.is_some_and(Hold::holds_everything) {
-            self.service.as_directory.create_mapped_groups(&plan.new_groups).await?;
+            self.service.as_directory().create_mapped_groups(&plan.new_groups).await?;
         }
 
         if let Some(failure) = self.apply(plan).await? {
@@ -216,9 +214,11 @@ impl DirectoryRun {
         let invites = self.active.settings().invites;
         self.active.progress.send_modify(|progress| progress.total = Some(plan.changes.len() + plan.names.len()));
 
+        let as_admin = Applier { admin: self.service.admin.clone() };
+        let as_directory = self.service.as_directory();
         let mut failure = None;
         for change in std::mem::take(&mut plan.changes) {
-            let actor = if change.is_resolution { &self.service.as_admin } else { &self.service.as_directory };
+            let actor = if change.is_resolution { &as_admin } else { &as_directory };
             let problem = actor.apply_directory_change(&change, invites).await?;
             if problem == Some(EntryProblemKind::NotApplied) && change.takes_access() {
                 failure = Some(Failure::AccessNotEnded);
@@ -231,7 +231,7 @@ impl DirectoryRun {
         }
 
         for change in std::mem::take(&mut plan.names) {
-            let problem = self.service.as_directory.apply_login_name(&change).await?;
+            let problem = as_directory.apply_login_name(&change).await?;
             if problem.is_some() && change.is_dropped {
                 failure = Some(Failure::AccessNotEnded);
             }

@@ -16,7 +16,7 @@ impl DirectoryRun {
     /// without changes does not have to load any account's record. Each change is checked against the account's own
     /// record when it is applied.
     pub(super) async fn known_accounts(&self, catalog: &Catalog) -> Result<Vec<KnownAccount>, InternalError> {
-        self.service.shared.people.check_complete().await?;
+        self.service.admin.people.check_complete().await?;
         let groups = catalog.groups();
 
         let mut accounts = Vec::new();
@@ -35,7 +35,7 @@ impl DirectoryRun {
                 entry: row.entry.as_ref().map(|entry| entry.with_groups(groups.names(&entry.groups))),
             });
         };
-        self.service.shared.people.for_each(add).await?;
+        self.service.admin.people.for_each(add).await?;
         Ok(accounts)
     }
 
@@ -47,7 +47,7 @@ impl DirectoryRun {
         accounts: &'a [KnownAccount],
         groups: &Groups,
     ) -> Result<Plan<'a>, InternalError> {
-        let reserved = self.service.shared.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
+        let reserved = self.service.admin.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
         let mapped_groups = self.active.settings().groups.iter().map(|mapping| &mapping.name);
         let situation = Situation {
             accounts,
@@ -57,7 +57,7 @@ impl DirectoryRun {
             // different directory.
             is_first_run: self.active.is_first || accounts.iter().all(|account| account.entry.is_none()),
             resolution: self.resolution(),
-            now: self.service.shared.backend.time_bounds().latest,
+            now: self.service.admin.backend.time_bounds().latest,
         };
 
         let mut plan = plan::plan(entries, &situation);
@@ -68,10 +68,10 @@ impl DirectoryRun {
     /// Returns the accounts in `ids` that stay disabled even if the directory enables them, because an admin has
     /// disabled them or their end date has passed.
     async fn kept_disabled(&self, ids: &[UserId]) -> Result<HashSet<UserId>, InternalError> {
-        let now = self.service.shared.backend.time_bounds().for_end_dates();
+        let now = self.service.admin.backend.time_bounds().for_end_dates();
         let is_kept =
             |user: &User| user.has_ended(now) || user.account.as_ref().is_some_and(|it| it.disabled_at.is_some());
-        let accounts = self.service.shared.repository.load_accounts(ids).await?;
+        let accounts = self.service.admin.repository.load_accounts(ids).await?;
         Ok(accounts.iter().filter(|found| is_kept(&found.user)).map(|found| found.id).collect())
     }
 

@@ -3,6 +3,7 @@
 use postern_admin::{AdminRefusal, AuditQuery};
 use postern_applications::InvalidField;
 use postern_core::model::{Permission, Role};
+use postern_management::ManagementRefusal;
 use postern_sso::forward_auth::UseCaseError;
 use serde_json::json;
 
@@ -21,7 +22,7 @@ async fn token_changes_applications_only_with_their_own_scope() {
     let redirect = fields(json!({ "redirect_uris": ["https://elsewhere.test/callback"] }));
 
     for (scope, expected) in
-        [(Permission::ManageAccounts, Some(AdminRefusal::Forbidden)), (Permission::ManageApplications, None)]
+        [(Permission::ManageAccounts, Some(AdminRefusal::Forbidden.into())), (Permission::ManageApplications, None)]
     {
         let applications = with_scopes(&ada, &[scope]).await.applications();
         assert_eq!(applications.register(&forge).await.or_refusal().err(), expected);
@@ -60,7 +61,7 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
             admin.applications().change("Wiki", &stricter).await.or_refusal().err(),
             admin.applications().remove("Wiki").await.or_refusal().err(),
         ];
-        let expected = (role != Role::Administrator).then_some(AdminRefusal::Forbidden);
+        let expected = (role != Role::Administrator).then_some(AdminRefusal::Forbidden.into());
         for (index, refusal) in refusals.into_iter().enumerate() {
             assert_eq!(refusal, expected, "{role:?}, change {index}");
         }
@@ -75,7 +76,7 @@ async fn only_the_command_line_names_a_local_logout_uri() {
         fields(json!({ "name": "Forge", "redirect_uris": ["https://example.org/"], "backchannel_logout_uri": uri }))
     };
     let local = forge("http://localhost:3000/logout");
-    let refused = AdminRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri);
+    let refused = ManagementRefusal::InvalidApplication(InvalidField::LocalBackchannelLogoutUri);
 
     assert_eq!(admin.applications().register(&local).await.refusal(), refused);
     app.portal.organisation.management.applications().register(&local).await.done();

@@ -1,8 +1,8 @@
 //! Applications that are declared in the configuration files, and how they coexist with applications in the store.
 
-use postern_admin::AdminRefusal;
 use postern_applications::{Declarations, HostProblem, ReloadError, Source, Warning};
 use postern_management::ConnectionKind;
+use postern_management::ManagementRefusal;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};
@@ -28,8 +28,8 @@ async fn applications_of_files_are_in_the_same_list_and_read_only() {
 
     for name in ["forge", "notes.example.org"] {
         let changed = admin.applications().change(name, &fields(json!({ "level": 2 }))).await;
-        assert_eq!(changed.refusal(), AdminRefusal::ApplicationReadOnly);
-        assert_eq!(admin.applications().remove(name).await.refusal(), AdminRefusal::ApplicationReadOnly);
+        assert_eq!(changed.refusal(), ManagementRefusal::ApplicationReadOnly);
+        assert_eq!(admin.applications().remove(name).await.refusal(), ManagementRefusal::ApplicationReadOnly);
     }
 }
 

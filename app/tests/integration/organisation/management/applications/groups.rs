@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use postern_admin::{AdminRefusal, Field};
 use postern_core::port::{Key, Store as _};
 use postern_identity::accounts::tables;
+use postern_management::ManagementRefusal;
 use postern_sso::forward_auth::UseCaseError;
 use serde_json::json;
 
@@ -41,8 +42,8 @@ async fn name_keeps_its_case_and_is_unique_without_it() {
     admin.groups().create(&named("GrafanaAdmin")).await.done();
     admin.groups().create(&named("staff")).await.done();
     let taken = AdminRefusal::GroupNameTaken(group("GrafanaAdmin"));
-    assert_eq!(admin.groups().create(&named("grafanaadmin")).await.refusal(), taken);
-    assert_eq!(admin.groups().change(&group("staff"), &named("GRAFANAADMIN")).await.refusal(), taken);
+    assert_eq!(admin.groups().create(&named("grafanaadmin")).await.refusal(), taken.clone().into());
+    assert_eq!(admin.groups().change(&group("staff"), &named("GRAFANAADMIN")).await.refusal(), taken.clone().into());
 
     member(&app, CAROL, &["grafanaadmin"]).await;
     admin.groups().change(&group("staff"), &named("Staff")).await.done();
@@ -60,9 +61,12 @@ async fn adding_a_member_reports_that_it_created_the_group_and_removing_one_crea
     assert!(!admin.groups().add_member(&CAROL, &group("staff")).await.done());
     assert_eq!(
         admin.groups().remove_member(&CAROL, &group("staf")).await.refusal(),
-        AdminRefusal::NoGroup(group("staf"))
+        ManagementRefusal::NoGroup(group("staf"))
     );
-    assert_eq!(admin.groups().add_member(&"nobody@example.org", &group("it")).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(
+        admin.groups().add_member(&"nobody@example.org", &group("it")).await.refusal(),
+        AdminRefusal::NoAccount.into()
+    );
     assert_eq!(groups(&app).await, [("staff".to_owned(), 1)]);
 }
 
@@ -70,10 +74,10 @@ async fn adding_a_member_reports_that_it_created_the_group_and_removing_one_crea
 async fn application_cannot_name_an_unknown_group() {
     let app = portal().await;
     let unknown = AdminRefusal::UnknownGroup { field: Field::Who, name: group("staf") };
-    assert_eq!(add(&app, json!({ "who": ["group:staf"] })).await.refusal(), unknown);
+    assert_eq!(add(&app, json!({ "who": ["group:staf"] })).await.refusal(), unknown.clone().into());
     add(&app, json!({})).await.done();
     let in_path = json!({ "paths": [{ "path": "/admin", "who": ["group:staf"] }] });
-    assert_eq!(change_wiki(&app, in_path).await.refusal(), unknown);
+    assert_eq!(change_wiki(&app, in_path).await.refusal(), unknown.clone().into());
     assert!(groups(&app).await.is_empty());
 }
 
@@ -87,7 +91,7 @@ async fn group_cannot_be_deleted_while_an_application_or_a_path_rule_uses_it() {
     for name in ["staff", "it"] {
         assert_eq!(
             admin.groups().delete(&group(name)).await.refusal(),
-            AdminRefusal::GroupInUse(vec!["Wiki".to_owned()])
+            ManagementRefusal::GroupInUse(vec!["Wiki".to_owned()])
         );
     }
 
@@ -103,7 +107,7 @@ async fn name_in_a_rules_file_is_neither_given_up_nor_given_by_a_rename() {
     let app = with_file(TestApp::open().await, &[("a.example.org", "group:staff"), ("b.example.org", "group:finance")]);
     let admin = &app.portal.organisation.management;
     member(&app, CAROL, &["staff", "interns"]).await;
-    let in_file = |name| AdminRefusal::GroupInFile(group(name));
+    let in_file = |name| ManagementRefusal::GroupInFile(group(name));
     assert_eq!(admin.groups().delete(&group("staff")).await.refusal(), in_file("staff"));
     assert_eq!(admin.groups().change(&group("staff"), &named("employees")).await.refusal(), in_file("staff"));
     assert_eq!(admin.groups().change(&group("interns"), &named("Finance")).await.refusal(), in_file("finance"));
@@ -115,7 +119,7 @@ async fn group_of_an_application_in_the_configuration_file_cannot_be_renamed() {
     register(&app, &[Client { id: "forge", level: 1, who: Some("group:staff") }]).await;
     app.portal.organisation.management.groups().create(&named("staff")).await.done();
     let renamed = app.portal.organisation.management.groups().change(&group("staff"), &named("employees")).await;
-    assert_eq!(renamed.refusal(), AdminRefusal::GroupInFile(group("staff")));
+    assert_eq!(renamed.refusal(), ManagementRefusal::GroupInFile(group("staff")));
 }
 
 #[tokio::test]

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use postern_admin::AdminRefusal;
 use postern_applications::{IconImage, InvalidIcon, tables};
+use postern_management::ManagementRefusal;
 use postern_testing::MemoryStore;
 use serde_json::json;
 
@@ -55,7 +55,7 @@ async fn icon_survives_a_refused_upload_a_new_name_and_a_restore() {
 
     let refusal =
         app.portal.organisation.management.applications().set_icon("Wiki", Some(b"<svg/>".to_vec())).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidIcon(InvalidIcon::Format));
+    assert_eq!(refusal, ManagementRefusal::InvalidIcon(InvalidIcon::Format));
     change_wiki(&app, json!({ "name": "Handbook" })).await.done();
 
     let store = Arc::new(MemoryStore::default());

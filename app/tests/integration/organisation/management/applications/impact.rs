@@ -4,6 +4,7 @@ use postern_admin::{AdminRefusal, Field};
 use postern_core::model::Language;
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::admission::Invitee;
+use postern_management::ManagementRefusal;
 use postern_management::{AffectedPeople, Impact};
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
@@ -135,7 +136,7 @@ async fn second_change_to_the_same_version_is_refused() {
     let version = admin.applications().get("Wiki").await.done().application.settings.version();
     admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 3 }))).await.done();
     let second = admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 1 }))).await;
-    assert_eq!(second.refusal(), AdminRefusal::ApplicationChanged);
+    assert_eq!(second.refusal(), ManagementRefusal::ApplicationChanged);
     assert_eq!(admin.applications().get("Wiki").await.done().application.level, 3);
 }
 
@@ -179,7 +180,7 @@ async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
     assert_eq!((change.saved, change.application.level), (false, 3));
 
     let misspelt = admin.applications().preview_change("Wiki", &fields(json!({ "who": ["group:staf"] }))).await;
-    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup { field: Field::Who, name: group("staf") });
+    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup { field: Field::Who, name: group("staf") }.into());
     assert_eq!(app.store.records(), before);
     assert_eq!(admin.applications().get("Wiki").await.done().application.level, 1);
 }

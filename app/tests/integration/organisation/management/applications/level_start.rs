@@ -1,8 +1,8 @@
 //! A stricter level that starts at a later time.
 
-use postern_admin::AdminRefusal;
 use postern_applications::InvalidField;
 use postern_core::model::Timestamp;
+use postern_management::ManagementRefusal;
 use postern_testing::Authenticator;
 use serde_json::json;
 
@@ -106,7 +106,11 @@ async fn start_needs_a_stricter_level_and_a_time_in_the_future() {
     add(&app, json!({ "level": 2 })).await.done();
     for (level, from) in [(1, "2002-01-01"), (2, "2002-01-01"), (3, "2001-01-01"), (3, "next week")] {
         let refusal = change_wiki(&app, json!({ "level": level, "level_from": from })).await.refusal();
-        assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::LevelFrom), "level {level} from {from}");
+        assert_eq!(
+            refusal,
+            ManagementRefusal::InvalidApplication(InvalidField::LevelFrom),
+            "level {level} from {from}"
+        );
     }
 }
 

@@ -1,7 +1,7 @@
 //! A stored access rule that names a person admits that person's account, and not whoever has their email address
 //! later.
 
-use postern_admin::AdminRefusal;
+use postern_management::ManagementRefusal;
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, NOT_LISTED, WIKI, add, change_wiki, fields, member, open, portal};
@@ -28,7 +28,7 @@ async fn next_owner_of_an_address_inherits_nothing() {
 async fn address_without_an_account_is_refused() {
     let refusal = add(&portal().await, json!({ "who": [CAROL] })).await.refusal();
 
-    assert_eq!(refusal, AdminRefusal::UnknownAddress(CAROL.to_owned()));
+    assert_eq!(refusal, ManagementRefusal::UnknownAddress(CAROL.to_owned()));
 }
 
 #[tokio::test]

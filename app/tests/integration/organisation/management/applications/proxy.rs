@@ -1,8 +1,8 @@
 //! Stored applications behind a reverse proxy: whom they admit, and which hosts they can have.
 
-use postern_admin::AdminRefusal;
 use postern_applications::rules::Unmatched;
 use postern_applications::{HostProblem, InvalidField};
+use postern_management::ManagementRefusal;
 use postern_sso::forward_auth::{CookieState, ForwardAuthRefusal};
 use serde_json::json;
 
@@ -85,7 +85,7 @@ async fn unknown_choice_of_remote_user_is_refused() {
 
     let refusal = add(&app, json!({ "remote_user": "name" })).await.refusal();
 
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RemoteUser));
+    assert_eq!(refusal, ManagementRefusal::InvalidApplication(InvalidField::RemoteUser));
 }
 
 #[tokio::test]
@@ -143,7 +143,7 @@ async fn application_can_be_public_except_for_some_paths_but_not_as_a_whole() {
     let root = json!({ "path": "/", "public": true });
 
     let refusal = add(&app, json!({ "paths": [root] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RuleForAllPaths));
+    assert_eq!(refusal, ManagementRefusal::InvalidApplication(InvalidField::RuleForAllPaths));
 
     let carol = member(&app, CAROL, &[]).await;
     add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/admin" }, root] })).await.done();
@@ -158,14 +158,14 @@ async fn path_rule_that_would_never_apply_is_refused() {
     let app = portal().await;
     let paths = json!([{ "path": "/docs", "public": true }, { "path": "/docs/internal", "level": 2 }]);
     let shadowed = InvalidField::ShadowedPath("/docs/internal".to_owned());
-    assert_eq!(add(&app, json!({ "paths": paths })).await.refusal(), AdminRefusal::InvalidApplication(shadowed));
+    assert_eq!(add(&app, json!({ "paths": paths })).await.refusal(), ManagementRefusal::InvalidApplication(shadowed));
 }
 
 #[tokio::test]
 async fn host_with_a_wildcard_is_refused() {
     let app = portal().await;
     let refusal = add(&app, json!({ "hosts": ["*.example.org"] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::Hosts));
+    assert_eq!(refusal, ManagementRefusal::InvalidApplication(InvalidField::Hosts));
 }
 
 #[tokio::test]
@@ -179,7 +179,7 @@ async fn host_of_another_application_a_file_or_the_portal_is_refused() {
         ("notes.lab.example.org", HostProblem::InRulesFile),
         ("door.example.org", HostProblem::OfPortal),
     ] {
-        let expected = AdminRefusal::InvalidHost { host: host.to_lowercase(), problem };
+        let expected = ManagementRefusal::InvalidHost { host: host.to_lowercase(), problem };
         assert_eq!(add(&app, json!({ "name": "Other", "hosts": [host] })).await.refusal(), expected);
         assert_eq!(change_wiki(&app, json!({ "hosts": [host] })).await.refusal(), expected);
     }
@@ -198,7 +198,7 @@ async fn restricted_path_cannot_follow_a_wider_one_that_is_public_for_some_metho
     let app = portal().await;
     let public = |path: &str, method: &str| json!({ "path": path, "public": true, "methods": [method] });
     let refusal = add(&app, json!({ "paths": [public("/", "GET"), { "path": "/admin" }] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::ShadowedPath("/admin".to_owned())));
+    assert_eq!(refusal, ManagementRefusal::InvalidApplication(InvalidField::ShadowedPath("/admin".to_owned())));
     let paths = json!([public("/", "OPTIONS"), { "path": "/admin" }, public("/api", "GET"), { "path": "/api" }]);
     add(&app, json!({ "paths": paths })).await.done();
 }
@@ -210,7 +210,7 @@ async fn change_cannot_make_a_path_stricter_than_a_wider_rule_before_it() {
     add(&app, json!({ "paths": [reading, { "path": "/admin" }] })).await.done();
 
     for change in [json!({ "who": [] }), json!({ "level": 2 }), json!({ "level": 2, "level_from": "2099-01-01" })] {
-        let expected = AdminRefusal::InvalidApplication(InvalidField::ShadowedPath("/admin".to_owned()));
+        let expected = ManagementRefusal::InvalidApplication(InvalidField::ShadowedPath("/admin".to_owned()));
         assert_eq!(change_wiki(&app, change).await.refusal(), expected);
     }
 }

@@ -1,10 +1,11 @@
 //! Applications that are added with a recipe.
 
-use postern_admin::{AdminError, AdminRefusal};
+use postern_admin::AdminRefusal;
 use postern_applications::{ApplicationFields, InvalidField};
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::Role;
 use postern_management::Management;
+use postern_management::ManagementRefusal;
 use postern_management::recipes::{Recipe, RecipeStep, RegisteredClient};
 use postern_management::{ApplicationAdmins, ApplicationCredentials};
 use serde_json::{Value, json};
@@ -14,7 +15,7 @@ use crate::harness::accounts::BOB;
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 use crate::organisation::management::roles::with_scopes;
 
-async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, AdminError> {
+async fn add(app: &TestApp, settings: Value) -> Result<ApplicationCredentials, postern_management::ManagementError> {
     app.portal.organisation.management.applications().register(&fields(settings)).await
 }
 
@@ -66,7 +67,7 @@ async fn unknown_recipe_and_missing_or_unsafe_address_are_refused() {
         (nextcloud("https://example.org/$(reboot)"), InvalidField::RecipeUrl),
         (nextcloud("http://192.168.1.5"), InvalidField::RecipeUrl),
     ] {
-        assert_eq!(add(&app, settings).await.refusal(), AdminRefusal::InvalidApplication(field));
+        assert_eq!(add(&app, settings).await.refusal(), ManagementRefusal::InvalidApplication(field));
     }
 }
 
@@ -87,7 +88,7 @@ async fn recipe_cannot_be_changed_and_stays_until_the_application_moves() {
     add(&app, nextcloud("https://example.org")).await.expect("an application");
 
     let refusal = applications.change("Nextcloud", &fields(nextcloud("https://example.com"))).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::Recipe));
+    assert_eq!(refusal, ManagementRefusal::InvalidApplication(InvalidField::Recipe));
 
     for (uri, has_recipe) in [("https://example.org/other", true), ("https://example.org.uk/other", false)] {
         let settings = ApplicationFields { redirect_uris: Some(vec![uri.into()]), ..saved(&app, "Nextcloud").await };
@@ -121,7 +122,11 @@ async fn admitted_group_with_the_name_of_the_admin_role_is_sent_only_if_it_is_li
     }
 }
 
-async fn add_for(admin: &Management, account: &str, settings: Value) -> Result<ApplicationCredentials, AdminError> {
+async fn add_for(
+    admin: &Management,
+    account: &str,
+    settings: Value,
+) -> Result<ApplicationCredentials, postern_management::ManagementError> {
     let administrators = ApplicationAdmins::Account(account.to_owned());
     admin.applications().register_with(&fields(settings), Some(&administrators)).await
 }
@@ -155,10 +160,10 @@ async fn refused_application_with_an_administrator_leaves_nothing_behind() {
     add(&app, nextcloud("example.org")).await.expect("an application");
 
     for (admin, account, recipe, refusal) in [
-        (admin, ADA, "nextcloud", AdminRefusal::ApplicationNameTaken),
-        (admin, ADA, "outline", AdminRefusal::NoAdminRole),
-        (admin, BOB, "grafana", AdminRefusal::NoAccount),
-        (&token, ADA, "grafana", AdminRefusal::Forbidden),
+        (admin, ADA, "nextcloud", ManagementRefusal::ApplicationNameTaken),
+        (admin, ADA, "outline", ManagementRefusal::NoAdminRole),
+        (admin, BOB, "grafana", AdminRefusal::NoAccount.into()),
+        (&token, ADA, "grafana", AdminRefusal::Forbidden.into()),
     ] {
         let settings = json!({ "recipe": { "id": recipe, "url": "example.com" } });
         assert_eq!(add_for(admin, account, settings).await.refusal(), refusal);

@@ -3,6 +3,7 @@
 use postern_admin::{AdminRefusal, Field};
 use postern_applications::rules::HostPattern;
 use postern_applications::{SentGroups, Warning};
+use postern_management::ManagementRefusal;
 use serde_json::json;
 
 use super::setup::{CAROL, WIKI, add, change_wiki, check, fields, file, gate_cookie, group, member, named, portal};
@@ -75,13 +76,13 @@ async fn listed_group_must_exist_and_cannot_be_deleted() {
     let groups = app.portal.organisation.management.groups();
     let settings = json!({ "send_groups": ["it=admin"] });
     let unknown = AdminRefusal::UnknownGroup { field: Field::SendGroups, name: group("it") };
-    assert_eq!(add(&app, settings.clone()).await.refusal(), unknown);
+    assert_eq!(add(&app, settings.clone()).await.refusal(), unknown.into());
 
     groups.create(&named("it")).await.done();
     add(&app, settings).await.done();
     change_wiki(&app, json!({ "description": "Keeps the list" })).await.done();
 
-    assert_eq!(groups.delete(&group("it")).await.refusal(), AdminRefusal::GroupInUse(vec!["Wiki".to_owned()]));
+    assert_eq!(groups.delete(&group("it")).await.refusal(), ManagementRefusal::GroupInUse(vec!["Wiki".to_owned()]));
 }
 
 #[tokio::test]
@@ -95,7 +96,7 @@ async fn list_of_a_rules_file_covers_the_hosts_of_its_wildcard_and_reserves_its_
 
     assert_eq!(received(&carol).await, "admin");
     let renamed = app.portal.organisation.management.groups().change(&group("union"), &named("board")).await;
-    assert_eq!(renamed.refusal(), AdminRefusal::GroupInFile(group("board")));
+    assert_eq!(renamed.refusal(), ManagementRefusal::GroupInFile(group("board")));
 }
 
 #[tokio::test]

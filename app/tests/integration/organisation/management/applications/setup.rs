@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_admin::{AdminError, AuditQuery};
+use postern_admin::AuditQuery;
 use postern_applications::rules::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall};
 use postern_applications::{ApplicationFields, Declarations, GateSettings};
 use postern_core::model::Target;
@@ -54,7 +54,10 @@ pub fn fields(settings: Value) -> ApplicationFields {
 
 /// Stores an application. Anything that `settings` leave out is taken from a default application, "Wiki", which admits
 /// everyone at level 1.
-pub async fn add(app: &TestApp, mut settings: Value) -> Result<ApplicationCredentials, AdminError> {
+pub async fn add(
+    app: &TestApp,
+    mut settings: Value,
+) -> Result<ApplicationCredentials, postern_management::ManagementError> {
     let defaults = [
         ("name", json!("Wiki")),
         ("hosts", json!(["wiki.example.org"])),
@@ -67,7 +70,10 @@ pub async fn add(app: &TestApp, mut settings: Value) -> Result<ApplicationCreden
     app.portal.organisation.management.applications().register(&fields(settings)).await
 }
 
-pub async fn change_wiki(app: &TestApp, settings: Value) -> Result<ApplicationChange, AdminError> {
+pub async fn change_wiki(
+    app: &TestApp,
+    settings: Value,
+) -> Result<ApplicationChange, postern_management::ManagementError> {
     app.portal.organisation.management.applications().change("Wiki", &fields(settings)).await
 }
 

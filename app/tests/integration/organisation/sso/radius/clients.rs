@@ -1,7 +1,7 @@
 //! Which clients are answered: source addresses, secrets and the Message-Authenticator.
 
-use postern_admin::AdminRefusal;
 use postern_applications::InvalidField;
+use postern_management::ManagementRefusal;
 use serde_json::json;
 
 use super::setup::Outcome::{Accept, Challenge, Reject, Silence};
@@ -50,7 +50,10 @@ async fn range_of_another_application_is_refused() {
     let app = TestApp::open().await;
     Client::ssh(&app).await;
     let refusal = register(&app, "VPN", json!({ "radius_clients": ["192.0.2.1/32"] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::RadiusClientTaken { client: "192.0.2.1/32".to_owned(), name: "SSH".to_owned() });
+    assert_eq!(
+        refusal,
+        ManagementRefusal::RadiusClientTaken { client: "192.0.2.1/32".to_owned(), name: "SSH".to_owned() }
+    );
 }
 
 #[tokio::test]
@@ -66,13 +69,13 @@ async fn only_level_2_is_possible() {
     let at_level = |level: u8| register(&app, "SSH", json!({ "radius_clients": ["192.0.2.1"], "level": level }));
 
     for level in [1, 3] {
-        assert_eq!(at_level(level).await.refusal(), AdminRefusal::InvalidApplication(InvalidField::RadiusLevel));
+        assert_eq!(at_level(level).await.refusal(), ManagementRefusal::InvalidApplication(InvalidField::RadiusLevel));
     }
 
     at_level(2).await.done();
     let raise = serde_json::from_value(json!({ "level": 3 })).expect("settings");
     let refusal = app.portal.organisation.management.applications().change("SSH", &raise).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RadiusLevel));
+    assert_eq!(refusal, ManagementRefusal::InvalidApplication(InvalidField::RadiusLevel));
 }
 
 #[tokio::test]

@@ -3,7 +3,6 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use postern_admin::AdminError;
 use postern_applications::ApplicationFields;
 use postern_core::model::RadiusRefusal;
 use postern_management::ApplicationCredentials;
@@ -51,7 +50,11 @@ pub struct Client {
 }
 
 /// Stores an application that admits everyone, unless `settings` say otherwise.
-pub async fn register(app: &TestApp, name: &str, mut settings: Value) -> Result<ApplicationCredentials, AdminError> {
+pub async fn register(
+    app: &TestApp,
+    name: &str,
+    mut settings: Value,
+) -> Result<ApplicationCredentials, postern_management::ManagementError> {
     settings["name"] = json!(name);
     settings.as_object_mut().expect("an object").entry("who").or_insert(json!(["everyone"]));
     let fields: ApplicationFields = serde_json::from_value(settings).expect("settings");

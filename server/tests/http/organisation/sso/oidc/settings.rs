@@ -1,9 +1,9 @@
 //! The settings of each OpenID Connect application: scopes, token lifetime, plain HTTP, secrets, and the date from
 //! which a stricter level applies.
 
-use postern_admin::{AdminError, AdminRefusal};
 use postern_applications::{ApplicationFields, InvalidField};
 use postern_core::model::Timestamp;
+use postern_management::{ManagementError, ManagementRefusal};
 use serde_json::{Value, json};
 use testkit::account::{ADA, signed_in};
 use testkit::app::TestApp;
@@ -48,8 +48,10 @@ async fn http_redirect_uri_works_only_on_a_private_address_and_with_the_switch()
         admin.applications().register(&photos("photos.example.org", Some(true))).await.map(drop),
         admin.applications().change("Photos", &fields(json!({ "allow_http": false }))).await.map(drop),
     ] {
-        let is_refused =
-            matches!(result, Err(AdminError::Refused(AdminRefusal::InvalidApplication(InvalidField::RedirectUris))));
+        let is_refused = matches!(
+            result,
+            Err(ManagementError::Refused(ManagementRefusal::InvalidApplication(InvalidField::RedirectUris)))
+        );
         assert!(is_refused, "{result:?}");
     }
 }
@@ -139,7 +141,9 @@ async fn allowed_scopes_must_include_what_the_application_always_gets() {
         let result =
             app.services().organisation.management.applications().change("Wiki", &fields(settings)).await.map(drop);
 
-        let Err(AdminError::Refused(AdminRefusal::InvalidApplication(field))) = result else { panic!("{result:?}") };
+        let Err(ManagementError::Refused(ManagementRefusal::InvalidApplication(field))) = result else {
+            panic!("{result:?}")
+        };
         assert_eq!(field.name(), "allowed_scopes");
     }
 }
@@ -167,7 +171,7 @@ async fn previous_secret_works_beside_the_new_one_until_it_is_removed() {
     let new = Client { secret: secret.expose().clone(), ..old.clone() };
     change_wiki(&app, json!({ "description": "Both secrets outlast another change" })).await;
     let third = admin.applications().replace_secret("Wiki").await;
-    assert!(matches!(third, Err(AdminError::Refused(AdminRefusal::PreviousSecretExists))), "{third:?}");
+    assert!(matches!(third, Err(ManagementError::Refused(ManagementRefusal::PreviousSecretExists))), "{third:?}");
     old.renew(&tokens).await;
     new.renew(&tokens).await;
 
