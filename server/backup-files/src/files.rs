@@ -152,7 +152,7 @@ fn unique_name(now: Timestamp) -> String {
 
 /// Returns a timestamped name that ends in a *tag*: the first 32 bits of `id`.
 fn tagged_name(now: Timestamp, id: u128) -> String {
-    let seconds = now.rfc3339().replace([':', 'Z'], "");
+    let seconds = now.to_string().replace([':', 'Z'], "");
     format!("{PREFIX}{seconds}.{:03}Z-{:08x}", now.as_millis().rem_euclid(1_000), id >> 96)
 }
 

@@ -13,7 +13,7 @@ use std::io::{self, BufRead, BufReader, Read as _};
 use std::path::Path;
 
 use postern_backup::OLDEST_STORE_VERSION;
-use postern_core::model::Timestamp;
+use postern_core::model::{Rfc3339, Timestamp};
 use postern_core::port::StoredValue;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -33,7 +33,7 @@ pub struct Header {
     /// The store's schema version.
     pub store_version: u32,
     /// The creation time in RFC 3339 format.
-    pub created: String,
+    pub created: Rfc3339,
     /// The creation time in Unix milliseconds.
     pub created_at: Timestamp,
     /// The ID of the source store.

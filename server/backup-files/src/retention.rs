@@ -133,7 +133,7 @@ fn weekly_and_monthly(backups: &[Backup], retention: Retention, time_of: TimeOf)
         let Some(time) = time_of(&backup.header) else { continue };
         // Weeks begin on Monday, and 1 January 1970 was a Thursday.
         let is_weekly = weeks.len() < retention.weeks && weeks.insert((time.unix_secs() / 86_400 + 3) / 7);
-        let is_monthly = months.len() < retention.months && months.insert(time.rfc3339()[..7].to_owned());
+        let is_monthly = months.len() < retention.months && months.insert(time.to_string()[..7].to_owned());
         if is_weekly || is_monthly {
             kept.push(backup);
         }

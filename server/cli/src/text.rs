@@ -10,7 +10,8 @@ use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::factor::passkey;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{
-    ApiKey, BrowserName, DisplayAddress, EmailAddress, EmailPermission, EventSource, GroupName, Role, Secret, UserName,
+    ApiKey, BrowserName, DisplayAddress, EmailAddress, EmailPermission, EventSource, GroupName, Rfc3339, Role, Secret,
+    UserName,
 };
 use postern_identity::DeviceView;
 use postern_identity::audit::Verification;
@@ -55,7 +56,7 @@ pub fn invitations(invitations: &[Invitation]) -> String {
             match invitation {
                 Invitation { sent: false, .. } => "not sent".to_owned(),
                 Invitation { expired: true, .. } => "expired".to_owned(),
-                Invitation { until, .. } => until.clone(),
+                Invitation { until, .. } => until.to_string(),
             },
         ]
     };
@@ -184,8 +185,8 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
     let row = |account: &AccountSummary| {
         [
             address(&account.address),
-            account.created_at.clone(),
-            or_never(account.last_used_at.as_deref()),
+            account.created_at.to_string(),
+            or_never(account.last_used_at),
             list(&account.factors.iter().map(|kind| method_name(kind)).collect::<Vec<_>>()),
             account.sessions.to_string(),
             account.app_passwords.to_string(),
@@ -199,14 +200,14 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
     table(heading, accounts.iter().map(row))
 }
 
-pub fn or_never(time: Option<&str>) -> String {
-    time.unwrap_or("never").to_owned()
+pub fn or_never(time: Option<Rfc3339>) -> String {
+    time.map_or_else(|| "never".to_owned(), String::from)
 }
 
 pub fn review(Review { since, methods, keys }: &Review) -> String {
     let row = |method: &AddedFactor| {
         let hash = method.key_handle_hash.clone().unwrap_or_default();
-        [method.uuid.to_string(), method.kind.to_string(), method.added_at.clone(), hash]
+        [method.uuid.to_string(), method.kind.to_string(), method.added_at.to_string(), hash]
     };
 
     let mut paragraphs = Vec::new();
@@ -265,8 +266,8 @@ pub fn api_keys(api_keys: &[ApiKeySummary]) -> String {
             api_key.key.clone(),
             address(&api_key.address),
             api_key.state.clone(),
-            or_never(api_key.activated_at.as_deref()),
-            or_never(api_key.last_used_at.as_deref()),
+            or_never(api_key.activated_at),
+            or_never(api_key.last_used_at),
             api_key.totp.to_string(),
             api_key.webauthn.to_string(),
             api_key.failures.to_string(),
@@ -299,10 +300,10 @@ pub fn account(account: &AccountView) -> String {
         ("name", account.display_name.clone()),
         ("formerly", (!account.former_addresses.is_empty()).then(|| list(&account.former_addresses))),
         ("status", Some(account.status.name().to_owned())),
-        ("created", Some(account.created_at.clone())),
-        ("last used", Some(or_never(account.last_used_at.as_deref()))),
+        ("created", Some(account.created_at.to_string())),
+        ("last used", Some(or_never(account.last_used_at))),
         ("invited", account.has_unsent_invitation.then(|| "not yet".to_owned())),
-        ("ends", account.ends_at.clone()),
+        ("ends", account.ends_at.map(String::from)),
         ("disabled", disabled(account)),
         ("locked", locked_applications(account)),
         ("role", account.role.map(|role| role.name().to_owned())),
@@ -395,9 +396,9 @@ fn admin_token(AdminTokenView { id, name, scopes, expires_at }: &AdminTokenView)
 }
 
 fn factor(factor: &FactorView) -> String {
-    let added = time_and_browser(&factor.added_at, factor.added_in.as_ref());
+    let added = time_and_browser(factor.added_at, factor.added_in.as_ref());
     let used = match &factor.last_used_at {
-        Some(at) => format!("last used {}", time_and_browser(at, factor.last_used_in.as_ref())),
+        Some(at) => format!("last used {}", time_and_browser(*at, factor.last_used_in.as_ref())),
         None => "never used".to_owned(),
     };
 
@@ -416,8 +417,8 @@ fn factor(factor: &FactorView) -> String {
     format!("  {method}: {}{left}, added {added}, {used}\n    {details}", sanitize(&factor.name))
 }
 
-fn time_and_browser(time: &str, browser: Option<&BrowserName>) -> String {
-    browser.map_or_else(|| time.to_owned(), |browser| format!("{time} in {browser}"))
+fn time_and_browser(time: Rfc3339, browser: Option<&BrowserName>) -> String {
+    browser.map_or_else(|| time.to_string(), |browser| format!("{time} in {browser}"))
 }
 
 /// Returns the name of a kind of factor. The API and the store call passkeys `security-key`.
@@ -451,6 +452,10 @@ mod tests {
 
     use super::*;
 
+    fn time(text: &str) -> Rfc3339 {
+        text.to_owned().try_into().expect("a time")
+    }
+
     fn display_address(address: &str) -> DisplayAddress {
         (&address.parse::<EmailAddress>().expect("an address")).into()
     }
@@ -462,14 +467,14 @@ mod tests {
             status: if factors.is_empty() { AccountStatus::Disabled } else { AccountStatus::Active },
             user_name: address[..3].to_owned(),
             display_name: None,
-            disabled_at: factors.is_empty().then(|| "2027-01-17T08:00:00Z".to_owned()),
+            disabled_at: factors.is_empty().then(|| time("2027-01-17T08:00:00Z")),
             directory: None,
             has_unsent_invitation: false,
             ends_at: None,
             role: Some(Role::Auditor),
             address: display_address(address),
-            created_at: "2027-01-15T08:00:00Z".to_owned(),
-            last_used_at: Some("2027-01-16T08:00:00Z".to_owned()),
+            created_at: time("2027-01-15T08:00:00Z"),
+            last_used_at: Some(time("2027-01-16T08:00:00Z")),
             factors: factors.iter().map(ToString::to_string).collect(),
             sessions: 2,
             app_passwords: 1,
@@ -495,7 +500,7 @@ mod tests {
             key: "ab".repeat(20),
             address: display_address("ada@example.org"),
             state: "waiting".to_owned(),
-            asked_at: "2027-01-15T08:00:00Z".to_owned(),
+            asked_at: time("2027-01-15T08:00:00Z"),
             activated_at: None,
             last_used_at: None,
             totp: 0,
@@ -524,7 +529,7 @@ mod tests {
             kind: "totp".to_owned(),
             name: "\u{1b}[2Jphone\n".to_owned(),
             provider: None,
-            added_at: "2027-01-15T08:00:00Z".to_owned(),
+            added_at: time("2027-01-15T08:00:00Z"),
             added_in: Some(BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) }),
             last_used_at: None,
             last_used_in: None,
@@ -543,7 +548,7 @@ mod tests {
             user_name: "ada".to_owned(),
             display_name: Some("\u{1b}[2JAda".to_owned()),
             former_addresses: Vec::new(),
-            disabled_at: Some("2027-01-17T08:00:00Z".to_owned()),
+            disabled_at: Some(time("2027-01-17T08:00:00Z")),
             disabled_by: vec![DisabledBy::Directory],
             directory: Some(LinkView {
                 entry_id: "1".to_owned(),
@@ -564,8 +569,8 @@ mod tests {
             locked_applications: Vec::new(),
             last_email: None,
             address: display_address("ada@example.org"),
-            created_at: String::new(),
-            last_used_at: Some(String::new()),
+            created_at: time("2027-01-15T08:00:00Z"),
+            last_used_at: Some(time("2027-01-15T08:00:00Z")),
             factors: vec![factor],
             sessions: Vec::new(),
             devices: Vec::new(),
@@ -585,7 +590,7 @@ mod tests {
     fn event_of_an_admin_names_no_factor() {
         let removal = |factor: &str, network: String| {
             event(&EventView {
-                at: "noon".to_owned(),
+                at: time("2027-01-15T12:00:00Z"),
                 what: "Removed".to_owned(),
                 factor: factor.to_owned(),
                 network,
@@ -594,8 +599,11 @@ mod tests {
             })
         };
 
-        assert_eq!(removal("email", EventSource::Admin.to_string()), "  noon  removed, from an operator of the portal");
-        assert_eq!(removal("totp", "192.0.2.7".to_owned()), "  noon  removed, totp, from 192.0.2.7");
+        assert_eq!(
+            removal("email", EventSource::Admin.to_string()),
+            "  2027-01-15T12:00:00Z  removed, from an operator of the portal"
+        );
+        assert_eq!(removal("totp", "192.0.2.7".to_owned()), "  2027-01-15T12:00:00Z  removed, totp, from 192.0.2.7");
     }
 
     #[test]

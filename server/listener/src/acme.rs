@@ -321,9 +321,9 @@ mod tests {
     #[test]
     fn renewal_time_is_within_ca_suggested_window() {
         let window = SuggestedWindow { start: datetime!(2027-01-01 0:00 UTC), end: datetime!(2027-01-03 0:00 UTC) };
-        let times = [0, u32::MAX / 2 + 1, u32::MAX].map(|random| pick_time(&window, random).rfc3339());
+        let times = [0, u32::MAX / 2 + 1, u32::MAX].map(|random| pick_time(&window, random).to_string());
         assert_eq!(times.each_ref().map(|time| &time[..13]), ["2027-01-01T00", "2027-01-02T00", "2027-01-03T00"]);
         let inverted = SuggestedWindow { start: window.end, end: window.start };
-        assert_eq!(pick_time(&inverted, u32::MAX).rfc3339()[..10], *"2027-01-03");
+        assert_eq!(pick_time(&inverted, u32::MAX).to_string()[..10], *"2027-01-03");
     }
 }

@@ -101,7 +101,7 @@ pub fn describe_sent(at: Timestamp, now: Timestamp) -> String {
 
 /// One line for a list, such as "Sent 5 minutes ago" or "Rejected: 550 5.1.1 no such user".
 pub fn last_email_status(last_email: LastEmail, now: Timestamp) -> AnyView {
-    let at = last_email.at.parse().unwrap_or(now);
+    let at = last_email.at.time();
     let text = match last_email.status {
         EmailStatus::Sent => describe_sent(at, now),
         EmailStatus::Held => t!("console-email-held"),
@@ -149,7 +149,7 @@ fn details(LastEmail { kind, status, at, reply }: &LastEmail, now: Timestamp) ->
 
     view! {
         <div class="last-email">
-            <p>{kind}" · "{time_or_never(Some(at), now)}</p>
+            <p>{kind}" · "{time_or_never(Some(*at), now)}</p>
             <p><Status tone icon text /></p>
             {reply.clone().map(server_reply)}
         </div>

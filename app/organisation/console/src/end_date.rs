@@ -2,10 +2,10 @@
 
 use crate::prelude::*;
 
-/// Returns the moment just before `ends_at` (RFC 3339). A date that an admin enters is stored as the following
+/// Returns the moment just before `ends_at`. A date that an admin enters is stored as the following
 /// midnight, so this moment falls on the day that they entered.
-pub fn last_moment(ends_at: Option<&str>) -> Option<Timestamp> {
-    ends_at?.parse().ok().map(Timestamp::just_before)
+pub fn last_moment(ends_at: Option<Rfc3339>) -> Option<Timestamp> {
+    Some(ends_at?.time().just_before())
 }
 
 /// Returns the field for the last day of access. Browsers submit an incomplete date as an empty value. So if the field

@@ -193,5 +193,5 @@ pub(super) async fn load_history(tx: &mut Transaction<'_>) -> Result<History, In
 /// because it was left behind by a server whose clock was ahead.
 pub(super) async fn load_lease(tx: &mut Transaction<'_>) -> Result<Option<Lease>, InternalError> {
     let lease = tx.get(&tables::lease()).await?;
-    Ok(lease.filter(|lease| !lease.progress.started_at.parse::<Timestamp>().is_ok_and(|at| at.is_ahead_of(tx.now))))
+    Ok(lease.filter(|lease| !lease.progress.started_at.time().is_ahead_of(tx.now)))
 }

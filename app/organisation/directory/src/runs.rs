@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::model::Timestamp;
+use postern_core::model::{Rfc3339, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -26,9 +26,11 @@ pub struct DirectoryStatus {
     /// How many runs in a row have failed or were interrupted, not counting tests and previews.
     pub consecutive_failures: u32,
     /// The start time of the last successful run (RFC 3339). Tests and previews do not count.
-    pub last_success_at: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub last_success_at: Option<Rfc3339>,
     /// When the next scheduled run is due (RFC 3339).
-    pub next_run_at: String,
+    #[schema(value_type = String)]
+    pub next_run_at: Rfc3339,
     /// The run that is in progress.
     pub running: Option<Progress>,
     /// The last 20 runs that have ended, the latest first.
@@ -57,7 +59,8 @@ pub enum Health {
 pub struct Progress {
     pub kind: RunKind,
     /// When the run began (RFC 3339).
-    pub started_at: String,
+    #[schema(value_type = String)]
+    pub started_at: Rfc3339,
     /// How many changes the run has applied so far.
     pub done: usize,
     /// How many changes the run will apply in total. Null while it is still reading the directory.
@@ -98,7 +101,8 @@ pub struct Run {
     /// The user name of the administrator who started the run, or the Unix user who ran the command.
     pub started_by: Option<String>,
     /// When the run began (RFC 3339).
-    pub started_at: String,
+    #[schema(value_type = String)]
+    pub started_at: Rfc3339,
     pub duration_ms: u64,
     pub outcome: Outcome,
     /// Why the run failed, if it did.

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Result, Transaction};
-use postern_core::model::{Refusal, Secret, Timestamp};
+use postern_core::model::{Refusal, Rfc3339, Secret, Timestamp};
 use postern_identity::accounts::records::SetupLink;
 use postern_identity::accounts::tables;
 use postern_identity::audit::{Action, Actor};
@@ -21,7 +21,7 @@ pub(super) const LINK_LIFETIME: Duration = Duration::from_mins(30);
 pub struct IssuedSetupLink {
     pub url: Secret<String>,
     /// When the link expires (RFC 3339).
-    pub expires_at: String,
+    pub expires_at: Rfc3339,
 }
 
 impl Setup {

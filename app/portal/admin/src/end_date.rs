@@ -52,8 +52,7 @@ impl EndDateChange {
 
     /// Returns the audit event of this change.
     pub fn event(self, admin: &Admin) -> AuditEvent {
-        let old = self.old.map(Timestamp::rfc3339);
-        let new = self.new.map(Timestamp::rfc3339);
+        let [old, new] = [self.old, self.new].map(|time| time.map(|time| time.to_string()));
         admin.event(Action::EndDateChanged).change("ends_at", old.as_deref(), new.as_deref())
     }
 }

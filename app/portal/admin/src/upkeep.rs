@@ -11,13 +11,12 @@ use postern_core::factor::{described_kind, totp};
 use postern_core::metrics;
 use postern_core::model::{EmailAddress, FactorKind, FactorLevel, TimeBounds, Timestamp, User, UserId};
 use postern_core::port::Lane;
-use postern_identity::Grants;
 use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
 use postern_identity::accounts::{ActivityLog, address_of, announce_expiries, last_written, tables};
 use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditSubject, merge_failures};
 use postern_identity::people::{LifecycleState, PersonRow};
-use postern_identity::{ApiKeys, DeletionReason, Suspension};
+use postern_identity::{DeletionReason, Suspension};
 
 use crate::admin::Admin;
 use crate::attempt::named_account;

@@ -12,7 +12,8 @@ use std::time::Duration;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::factor::passkey;
 use postern_core::model::{
-    ApiKeyRecord, ApiKeyState, FactorKind, Network, OutgoingRotation, SubjectId, SuspensionCause, Timestamp, User,
+    ApiKeyRecord, ApiKeyState, FactorKind, Network, OutgoingRotation, Rfc3339, SubjectId, SuspensionCause, Timestamp,
+    User,
 };
 use postern_identity::audit::{Action, Actor};
 use serde::Serialize;
@@ -52,7 +53,7 @@ pub struct AdminRotation {
 #[derive(Debug, Serialize)]
 pub struct Review {
     /// The start of the period under review (RFC 3339): 30 days before the API key was rotated or disabled.
-    pub since: String,
+    pub since: Rfc3339,
     /// The factors that an attacker may have added: all that were enrolled at or after `since`, newest first.
     pub methods: Vec<AddedFactor>,
     /// The API keys that an attacker may control:
@@ -74,7 +75,7 @@ pub struct AddedFactor {
     /// The [hash](CredentialId::hash) of a passkey's credential ID. `None` for TOTP.
     pub key_handle_hash: Option<String>,
     /// When the factor was added (RFC 3339).
-    pub added_at: String,
+    pub added_at: Rfc3339,
 }
 
 impl MfaApi {

@@ -8,7 +8,7 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::email_code;
 use postern_core::model::{
     ApiKey, ApiKeyId, ApiKeyOptions, ApiKeyRecord, ApiKeyState, ApiSecret, DisplayAddress, EmailAddress,
-    EmailPermission, Network, Refusal, Secret, SessionContext, Timestamp, Usage,
+    EmailPermission, Network, Refusal, Rfc3339, Secret, SessionContext, Timestamp, Usage,
 };
 use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::step_up;
@@ -69,11 +69,11 @@ pub struct ApiKeySummary {
     /// `waiting` (for activation), `active`, `suspended`, `rotating`, `rotated` or `disabled`.
     pub state: String,
     /// When the key was requested (RFC 3339).
-    pub asked_at: String,
+    pub asked_at: Rfc3339,
     /// When the key was activated (RFC 3339), or `None` while it awaits activation.
-    pub activated_at: Option<String>,
+    pub activated_at: Option<Rfc3339>,
     /// When the key last authenticated a request (RFC 3339). Updated at most once a minute.
-    pub last_used_at: Option<String>,
+    pub last_used_at: Option<Rfc3339>,
     /// The number of users with a confirmed TOTP secret.
     pub totp: u64,
     /// The number of users with a WebAuthn or U2F credential.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use http::request::Parts;
-use postern_core::model::Timestamp;
+use postern_core::model::{Rfc3339, Timestamp};
 use postern_identity::sessions::SessionService;
 use postern_web::api::prelude::*;
 use postern_web::api::schemas::FactorKind;
@@ -25,12 +25,12 @@ pub(super) fn routes() -> ApiRouter<Arc<SessionService>> {
 #[derive(Serialize, ToSchema)]
 #[schema(as = Session)]
 struct SessionResponse {
-    #[schema(format = DateTime, example = "2026-11-22T05:00:00Z")]
-    created_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T05:00:00Z")]
+    created_at: Rfc3339,
     /// When the session ends if it is not used again. A session without an account always lasts 60 minutes. By default,
     /// an account's session ends after 60 minutes without use, and at the latest 12 hours after the sign-in.
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    expires_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    expires_at: Rfc3339,
     /// How strongly the session is authenticated: 0 with no factor, 1 with an email code, 2 with an email code plus a
     /// one-time code or a trusted browser, and 3 with a passkey.
     #[schema(minimum = 0, maximum = 3, example = 2)]
@@ -51,10 +51,10 @@ struct FactorResponse {
     /// The user-chosen factor name, or the address for an email factor.
     #[schema(example = "Authenticator app")]
     name: String,
-    #[schema(format = DateTime, example = "2026-11-22T05:01:10Z")]
-    created_at: String,
-    #[schema(format = DateTime, example = "2026-11-22T05:01:40Z")]
-    last_used_at: Option<String>,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T05:01:10Z")]
+    created_at: Rfc3339,
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-11-22T05:01:40Z")]
+    last_used_at: Option<Rfc3339>,
 }
 
 /// Get the session

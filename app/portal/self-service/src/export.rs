@@ -7,7 +7,7 @@ use postern_core::assurance::OwnerAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    Account, AccountContext, AppPassword, Event, EventKind, GroupName, RadiusRefusal, Timestamp,
+    Account, AccountContext, AppPassword, Event, EventKind, GroupName, RadiusRefusal, Rfc3339, Timestamp,
 };
 use postern_identity::DeviceView;
 use postern_identity::email::AccountChange;
@@ -18,12 +18,12 @@ use super::service::Accounts;
 /// A human-readable export of an account's data, excluding secrets.
 #[derive(Clone, Debug, Serialize)]
 pub struct Export {
-    pub exported_at: String,
+    pub exported_at: Rfc3339,
     pub address: String,
     pub user_name: String,
     pub display_name: Option<String>,
-    pub created_at: String,
-    pub ends_at: Option<String>,
+    pub created_at: Rfc3339,
+    pub ends_at: Option<Rfc3339>,
     pub groups: Vec<GroupName>,
     /// The account's entry in the LDAP directory, if it is linked to one.
     pub directory: Option<LinkView>,
@@ -33,7 +33,7 @@ pub struct Export {
     /// The names of the RADIUS applications that have locked this account out after too many wrong codes.
     pub locked_applications: Vec<String>,
     /// Maps the name of each application to the time when the account last used it.
-    pub applications_last_used: BTreeMap<String, String>,
+    pub applications_last_used: BTreeMap<String, Rfc3339>,
     pub activity: Vec<ExportedEvent>,
 }
 
@@ -41,9 +41,9 @@ pub struct Export {
 pub struct ExportedFactor {
     pub kind: String,
     pub name: String,
-    pub added_at: String,
+    pub added_at: Rfc3339,
     pub added_in: Option<String>,
-    pub last_used_at: Option<String>,
+    pub last_used_at: Option<Rfc3339>,
     pub last_used_in: Option<String>,
 }
 
@@ -52,9 +52,9 @@ pub struct ExportedAppPassword {
     pub name: String,
     /// The assurance level granted for each host.
     pub hosts: BTreeMap<String, u8>,
-    pub created_at: String,
-    pub expires_at: Option<String>,
-    pub last_used_at: Option<String>,
+    pub created_at: Rfc3339,
+    pub expires_at: Option<Rfc3339>,
+    pub last_used_at: Option<Rfc3339>,
     /// The client network from which the app password was last used.
     pub network: Option<String>,
 }
@@ -75,7 +75,7 @@ impl From<&AppPassword> for ExportedAppPassword {
 
 #[derive(Clone, Debug, Serialize)]
 pub struct ExportedEvent {
-    pub at: String,
+    pub at: Rfc3339,
     pub what: EventKind,
     pub factor: String,
     pub network: String,

@@ -9,7 +9,7 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, hotp, totp};
 use postern_core::model::Target;
-use postern_core::model::{EmailAddress, FactorKind, FactorLevel, GroupName, Proof, Timestamp, User, UserId};
+use postern_core::model::{EmailAddress, FactorKind, FactorLevel, GroupName, Proof, Rfc3339, Timestamp, User, UserId};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 
@@ -290,7 +290,7 @@ pub struct ApplicationVerdict {
     pub access: AccessVerdict,
     /// The deadline (RFC 3339) for the account to add a stronger factor. From that time, the application will require a
     /// level that the account cannot reach yet. Null if there is no such deadline.
-    pub needs_factor_by: Option<String>,
+    pub needs_factor_by: Option<Rfc3339>,
 }
 
 /// Why an account can or cannot open an application.

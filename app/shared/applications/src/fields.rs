@@ -470,7 +470,7 @@ impl From<&Application> for ApplicationFields {
             url: application.url.clone(),
             who: Some(texts(&requirement.members)),
             level: Some(upcoming_level.map_or(requirement.level, |upcoming| upcoming.level)),
-            level_from: upcoming_level.map(|upcoming| upcoming.from.rfc3339()),
+            level_from: upcoming_level.map(|upcoming| upcoming.from.to_string()),
             fresh: requirement.max_age.map(|age| age.as_secs()),
             send_groups: Some(application.sent_groups.to_texts()),
             hosts: proxy.map(|proxy| texts(&proxy.hosts)),

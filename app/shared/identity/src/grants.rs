@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use postern_core::engine::InternalError;
-use postern_core::model::{BrowserName, DeviceHandle, SessionOrigin, Timestamp, User, UserId};
+use postern_core::model::{BrowserName, DeviceHandle, Rfc3339, SessionOrigin, Timestamp, User, UserId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -105,7 +105,8 @@ pub struct DeviceView {
     /// The network from which the device was last used.
     pub network: String,
     /// When the device was last used.
-    pub last_used_at: String,
+    #[schema(value_type = String)]
+    pub last_used_at: Rfc3339,
     /// The sorted names of the applications that the device is signed in to.
     pub applications: Vec<String>,
 }

@@ -8,9 +8,9 @@ use postern_testing::{ManualClock, SeededEntropy};
 #[test]
 fn clock_changes_only_when_it_is_set() {
     let clock = ManualClock::default();
-    assert_eq!(clock.now().rfc3339(), "2001-09-09T01:46:40Z");
+    assert_eq!(clock.now().to_string(), "2001-09-09T01:46:40Z");
     assert_eq!(clock.advance(Duration::from_secs(20)), clock.now());
-    assert_eq!(clock.now().rfc3339(), "2001-09-09T01:47:00Z");
+    assert_eq!(clock.now().to_string(), "2001-09-09T01:47:00Z");
 }
 
 #[test]

@@ -267,8 +267,8 @@ async fn import_reads_last_days_in_the_portals_time_zone() {
     };
 
     let summer = preview("2099-06-30").await.done();
-    let dates: Vec<_> = summer.people.iter().map(|person| person.invitation.ends_at.as_deref()).collect();
-    assert_eq!(dates, [Some("2099-06-30T22:00:00Z"), None]);
+    let dates: Vec<_> = summer.people.iter().map(|person| person.invitation.ends_at.map(String::from)).collect();
+    assert_eq!(dates, [Some("2099-06-30T22:00:00Z".to_owned()), None]);
     assert_ne!(summer.digest, preview("2099-07-01").await.done().digest);
 
     for day in ["06/07/2099", "2001-01-01"] {

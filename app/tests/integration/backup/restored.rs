@@ -192,7 +192,7 @@ async fn email_about_a_restore_names_the_time_of_the_backup() {
     let app = TestApp::open().await;
     app.account(ADA).await;
     let earlier = backup(&app).await;
-    let hour_and_minute = earlier.as_of.rfc3339()[11..16].to_owned();
+    let hour_and_minute = earlier.as_of.to_string()[11..16].to_owned();
     app.advance(Duration::from_hours(5));
 
     let (restored, _) = restore(&app, &earlier, Arc::default()).await;

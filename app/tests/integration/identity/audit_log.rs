@@ -447,7 +447,7 @@ async fn export_selects_a_period_and_defuses_spreadsheet_formulas() {
     let app = TestApp::open().await;
     email_account(&app).await;
     app.advance(HOUR * 24);
-    let since = Some(app.now().rfc3339()[..10].to_owned());
+    let since = Some(app.now().to_string()[..10].to_owned());
     app.portal.admin.accounts().set_address(&ADA, &"=cmd@example.org".parse().expect("an address")).await.done();
     let query = AuditQuery { since: since.clone(), until: since, ..about(ADA) };
     let export = async |format| {
@@ -485,7 +485,7 @@ async fn csv_export_without_events_has_its_header() {
 #[tokio::test]
 async fn last_day_of_a_period_includes_its_last_millisecond() {
     let app = TestApp::open().await;
-    let day = app.now().rfc3339()[..10].to_owned();
+    let day = app.now().to_string()[..10].to_owned();
 
     app.advance(app.now().until(format!("{day}T23:59:59.999Z").parse().expect("a time")));
     for _ in 0..2 {

@@ -224,7 +224,7 @@ async fn daily_email_limit_holds_under_concurrency_and_resets_at_midnight() {
     let MfaApiRefusal::DailyLimit { until } = shop.request(user(BOB, 1)).await.refusal() else {
         panic!("another limit")
     };
-    assert!(until.rfc3339().contains("T00:00:00"));
+    assert!(until.to_string().contains("T00:00:00"));
     shop.allow(4).await;
     shop.send(user(BOB, 1)).await;
 

@@ -161,7 +161,7 @@ async fn sample_audit_events_cover_a_month_and_are_sorted_by_time_with_real_even
 
     let since = app.now() - 14 * DAY;
     let until = app.now() - 7 * DAY;
-    let week = AuditQuery { since: Some(since.rfc3339()), until: Some(until.rfc3339()), ..AuditQuery::default() };
+    let week = AuditQuery { since: Some(since.to_string()), until: Some(until.to_string()), ..AuditQuery::default() };
     let expected = times.iter().filter(|at| (since..until).contains(at)).count();
     assert!(expected > 50);
     assert_eq!(events(&app, &week).await.len(), expected);

@@ -36,7 +36,7 @@ impl Confirmation {
                 "If you do nothing, Postern catches up with the clock by itself, by one day each day.\n\
                  This command deletes everything that has expired by this machine's clock, such as old audit events. \
                  Check the clock first, with `postern doctor --ntp pool.ntp.org`.",
-                SystemClock.now().rfc3339()[.."2027-01-15".len()].to_owned(),
+                SystemClock.now().to_string()[.."2027-01-15".len()].to_owned(),
             ),
             _ => return None,
         };

@@ -188,7 +188,7 @@ mod tests {
 
     #[test]
     fn diagnosis_output_explains_each_sign_in_problem() {
-        let until = || "2027-01-15T08:00:00Z".to_owned();
+        let until = || postern_core::model::Timestamp::from_secs(1_800_000_000).rfc3339();
         let factor = || "totp".to_owned();
 
         for (reason, part) in [

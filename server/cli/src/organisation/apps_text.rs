@@ -58,7 +58,7 @@ fn settings(application: &ApplicationView) -> String {
         ("connection", Some(connection.to_owned())),
         ("recipe", settings.recipe.as_ref().map(|recipe| recipe.id.clone())),
         ("defined in", Some(source(application.source).to_owned())),
-        ("last request", Some(or_never(application.last_request_at.as_deref()))),
+        ("last request", Some(or_never(application.last_request_at))),
         ("url", settings.url.clone()),
         ("who", Some(who(settings))),
         ("level", Some(level(application))),

@@ -279,7 +279,7 @@ fn drill_output(intro: &str, drill: &QuorumDrill) -> CommandOutput {
     )];
 
     for (index, QuorumDrillCustodian { name, answered, answered_at, .. }) in custodians.iter().enumerate() {
-        let last = answered_at.as_deref().unwrap_or("never");
+        let last = crate::text::or_never(*answered_at);
         lines.push(format!(
             "  {} {name}: {}",
             index + 1,

@@ -377,7 +377,7 @@ impl Restore<'_> {
             (false, false) => "backup",
         };
         let admin = services.admin.for_command(&process::current_actor_name());
-        admin.record(Action::StoreRestored, &format!("{source}, as of {}", as_of.rfc3339())).await?;
+        admin.record(Action::StoreRestored, &format!("{source}, as of {as_of}")).await?;
 
         services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))

@@ -74,6 +74,7 @@ fn leaver_text(EntryProblem { kind, person }: &EntryProblem) -> String {
 
 #[cfg(test)]
 mod tests {
+    use postern_core::model::Timestamp;
     use postern_directory::{EntryProblemKind, Person};
 
     use super::*;
@@ -87,7 +88,7 @@ mod tests {
             hold: None,
             consecutive_failures: 0,
             last_success_at: None,
-            next_run_at: String::new(),
+            next_run_at: Timestamp::from_secs(0).rfc3339(),
             running: None,
             runs: Vec::new(),
         }

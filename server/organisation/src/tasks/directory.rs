@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::model::Timestamp;
+use postern_core::model::Rfc3339;
 use postern_directory::{DirectoryStatus, DirectorySync, Health};
 use postern_management::DirectoryService;
 use postern_platform::telemetry::{RateLimit, metrics};
@@ -43,7 +43,7 @@ fn set_gauges(status: &DirectoryStatus) {
     let is_held = status.hold.is_some() || status.health == Health::NotConfirmed;
     metrics::set(metrics::DIRECTORY_HELD, is_held.into());
     metrics::set(metrics::DIRECTORY_INTERVAL, status.interval_secs);
-    if let Some(time) = status.last_success_at.as_ref().and_then(|time| time.parse::<Timestamp>().ok()) {
+    if let Some(time) = status.last_success_at.map(Rfc3339::time) {
         metrics::set(metrics::DIRECTORY_LAST_SUCCESS, time.unix_secs());
     }
     metrics::set(metrics::DIRECTORY_FAILURES, status.consecutive_failures.into());

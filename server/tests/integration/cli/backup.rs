@@ -210,7 +210,7 @@ pub fn checkpoint() -> String {
     let next_tick = || Some(SystemClock.now()).filter(|now| *now > started_at + Duration::from_millis(1));
     let now = std::iter::repeat_with(next_tick).flatten().next().expect("time passes");
     let checkpoint = now - Duration::from_millis(1);
-    checkpoint.rfc3339().replace('Z', &format!(".{:03}Z", checkpoint.as_millis() % 1_000))
+    checkpoint.to_string().replace('Z', &format!(".{:03}Z", checkpoint.as_millis() % 1_000))
 }
 
 #[tokio::test]

@@ -29,7 +29,7 @@ async fn point_in_time_restore_over_a_store_is_refused_without_discard_newer() {
     for postern in [Postern::embedded().await, Postern::redis()] {
         let postern = postern.with_account().await;
         let file = back_up(&postern);
-        let at = (SystemClock.now() + Duration::from_secs(1)).rfc3339();
+        let at = (SystemClock.now() + Duration::from_secs(1)).to_string();
 
         let (status, output) = restore(&postern, &file, &["--replace", "--at", &at]);
 

@@ -12,8 +12,7 @@ pub fn key_name(key: &ApiKeyView) -> AnyView {
 }
 
 pub fn last_use(key: &ApiKeyView, now: Timestamp) -> AnyView {
-    let at = key.last_used_at.map(Timestamp::rfc3339);
-    time_or_never(at.as_deref(), now)
+    time_or_never(key.last_used_at.map(Timestamp::rfc3339), now)
 }
 
 /// Says how many email codes the key has sent today. Returns `None` if the key may not send any and has sent none.

@@ -60,10 +60,9 @@ fn values_panel(frame: &Frame, profile: &ApplicationProfile, title: String, valu
 }
 
 fn status(profile: &ApplicationProfile, now: Timestamp) -> AnyView {
-    let parse = |at: &String| at.parse::<Timestamp>().ok();
-    let last_fault = profile.refusals.iter().find(|refusal| is_fault(refusal)).and_then(|it| parse(&it.at));
+    let last_fault = profile.refusals.iter().find(|refusal| is_fault(refusal)).map(|it| it.at.time());
     let is_radius = profile.application.connection == ConnectionKind::Radius;
-    let (tone, text) = match profile.application.last_request_at.as_ref().and_then(parse) {
+    let (tone, text) = match profile.application.last_request_at.map(Rfc3339::time) {
         Some(at) if last_fault.is_some_and(|fault| fault >= at) => (Tone::Warning, t!("console-app-request-refused")),
         Some(at) if now < at + CONNECTED_FOR => (Tone::Positive, t!("console-app-connected")),
         Some(_) => (Tone::Neutral, t!("console-app-no-recent-request")),

@@ -153,6 +153,6 @@ fn row(frame: &Frame, application: &ApplicationView) -> Vec<AnyView> {
         kind_name(application.connection).into_any(),
         who_tags(application, None),
         view! { <Level level=application.level /> }.into_any(),
-        time_or_never(application.last_request_at.as_deref(), frame.now),
+        time_or_never(application.last_request_at, frame.now),
     ]
 }

@@ -135,7 +135,7 @@ fn emblem(frame: &Frame, application: &ApplicationView) -> AnyView {
 
 fn lede(frame: &Frame, application: &ApplicationView) -> AnyView {
     let last_request = match &application.last_request_at {
-        Some(at) => embed(&t!("console-app-last-request", "at", time = SLOT), time_or_never(Some(at), frame.now)),
+        Some(at) => embed(&t!("console-app-last-request", "at", time = SLOT), time_or_never(Some(*at), frame.now)),
         None => t!("console-app-no-request").into_any(),
     };
     view! { <bdi>{address(application)}</bdi>" · "{last_request} }.into_any()

@@ -45,7 +45,7 @@ fn row(RefusedRequest { request, person }: RefusedRequest, now: Timestamp) -> An
         (None, None) => view! { <code>{request.error}</code> }.into_any(),
     };
     let value = request.value.filter(|value| value != "/").map(|value| view! { " · "<code dir="ltr">{value}</code> });
-    let time = time_or_never(Some(&request.at), now);
+    let time = time_or_never(Some(request.at), now);
     view! { <li class="refusal">{who}<span>{time}</span><p>{reason}{value}</p></li> }.into_any()
 }
 

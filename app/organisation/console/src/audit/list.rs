@@ -61,7 +61,7 @@ fn row(entry: &AuditEntry) -> AnyView {
 
     view! {
         <li class="event">
-            <time datetime=event.at.rfc3339()>{i18n::time_zone().time_of_day(event.at)}</time>
+            <time datetime=event.at.to_string()>{i18n::time_zone().time_of_day(event.at)}</time>
             <span class=tone.class("item-icon")><Icon name /></span>
             <p>{sentence(entry)}{times}{quorum::approval_line(event)}</p>
             <details><summary>{summary.into_any()}</summary>{details(entry)}</details>
@@ -131,7 +131,7 @@ fn value(value: &AuditValue) -> AnyView {
 /// Returns a value as it was recorded, except that times are in the portal's time zone.
 pub fn value_text(name: &str, text: &str) -> String {
     let time = match name {
-        "ends_at" => last_moment(Some(text)),
+        "ends_at" => last_moment(text.parse().ok().map(Timestamp::rfc3339)),
         "expires_at" | "level_from" => text.parse().ok(),
         _ => None,
     };

@@ -119,9 +119,9 @@ pub fn Tags(names: Vec<String>) -> impl IntoView {
     view! { <ul class="tags">{tags.collect_view()}</ul> }.into_any()
 }
 
-/// Shows an RFC 3339 time, relative to `now` if it is recent. Shows "Never" if `at` is `None`.
-pub fn time_or_never(at: Option<&str>, now: Timestamp) -> AnyView {
-    match at.and_then(|at| at.parse().ok()) {
+/// Shows a time, relative to `now` if it is recent. Shows "Never" if `at` is `None`.
+pub fn time_or_never(at: Option<Rfc3339>, now: Timestamp) -> AnyView {
+    match at.map(Rfc3339::time) {
         Some(at) => view! { <RelativeTime at now /> }.into_any(),
         None => t!("console-never").into_any(),
     }

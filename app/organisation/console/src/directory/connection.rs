@@ -29,7 +29,7 @@ pub fn section(status: &DirectoryStatus, now: Timestamp) -> AnyView {
             t!("console-directory-connection", "interval"),
             time::period(Duration::from_secs(status.interval_secs)).into_any(),
         ),
-        (t!("console-directory-connection", "last-success"), time_or_never(status.last_success_at.as_deref(), now)),
+        (t!("console-directory-connection", "last-success"), time_or_never(status.last_success_at, now)),
         (t!("console-directory-next-run"), next_run(status, now).into_any()),
         (t!("console-directory-invitations"), invitations.into_any()),
     ]);
@@ -37,7 +37,7 @@ pub fn section(status: &DirectoryStatus, now: Timestamp) -> AnyView {
 }
 
 fn next_run(status: &DirectoryStatus, now: Timestamp) -> String {
-    match now.until(status.next_run_at.parse().unwrap_or(now)).as_secs() {
+    match now.until(status.next_run_at.time()).as_secs() {
         0 => t!("console-directory-next-run", "due"),
         secs => t!("console-directory-next-run", "in", duration = time::rounded_duration(secs)),
     }
@@ -60,7 +60,7 @@ pub fn test_panel(status: &DirectoryStatus, now: Timestamp) -> Option<AnyView> {
     let counts = fact_list(counts.map(|(name, count)| (name, i18n::number(count).into_any())));
     let groups = (!read.members.is_empty()).then(|| groups(&read.members));
 
-    let note = time_or_never(Some(&test.started_at), now);
+    let note = time_or_never(Some(test.started_at), now);
     let title = t!("console-directory-test");
     Some(view! { <Panel title note><div class="remarks">{banners}{counts}</div>{groups}</Panel> }.into_any())
 }

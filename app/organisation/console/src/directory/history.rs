@@ -16,8 +16,7 @@ const ANSWER_LIFETIME: Duration = Duration::from_mins(30);
 /// Returns the last run that an admin has started, if that was a short while ago.
 pub fn recently_requested(status: &DirectoryStatus, now: Timestamp) -> Option<&Run> {
     let run = status.runs.iter().find(|run| run.kind != RunKind::Scheduled)?;
-    let started_at: Timestamp = run.started_at.parse().ok()?;
-    (now < started_at + ANSWER_LIFETIME).then_some(run)
+    (now < run.started_at.time() + ANSWER_LIFETIME).then_some(run)
 }
 
 pub fn panel(runs: &[Run], now: Timestamp) -> AnyView {
@@ -43,7 +42,7 @@ fn row(run: &Run, now: Timestamp) -> Vec<AnyView> {
     let remark = started_by.or(repetitions).map(quiet_suffix);
     vec![
         (kind_name(run.kind), remark).into_any(),
-        time_or_never(Some(&run.started_at), now),
+        time_or_never(Some(run.started_at), now),
         outcome(run.outcome),
         details(run).into_any(),
         duration(run).into_any(),

@@ -102,7 +102,7 @@ fn person_in_one_line(person: &PlannedInvitation) -> String {
     let parts = [
         Some(format!("{}{user_name}", address.ascii_address)),
         (!groups.is_empty()).then(|| groups.iter().join(", ")),
-        last_moment(ends_at.as_deref()).map(|at| t!("console-end-date", "until", day = i18n::time::day(at))),
+        last_moment(*ends_at).map(|at| t!("console-end-date", "until", day = i18n::time::day(at))),
         display_name.clone(),
     ];
     parts.into_iter().flatten().join(" · ")
@@ -242,7 +242,7 @@ fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView
     let (text, tone) = status(&person);
     let invitation = person.invitation;
     let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
-    let last_day = last_moment(invitation.ends_at.as_deref()).map(i18n::time::day).unwrap_or_default();
+    let last_day = last_moment(invitation.ends_at).map(i18n::time::day).unwrap_or_default();
 
     let mut cells = vec![
         view! { <bdi>{invitation.display_name}</bdi>{user_name} }.into_any(),

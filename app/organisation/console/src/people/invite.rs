@@ -131,8 +131,7 @@ fn describe(invitees: &[Invitee], report: &InvitationReport) -> String {
         _ => vec![describe_report(report)],
     };
     let ends_at = invitees.first().and_then(|it| it.ends_at).filter(|_| report.invited > 0).map(Timestamp::rfc3339);
-    lines
-        .extend(last_moment(ends_at.as_deref()).map(|at| t!("console-end-date", "invited", day = i18n::time::day(at))));
+    lines.extend(last_moment(ends_at).map(|at| t!("console-end-date", "invited", day = i18n::time::day(at))));
     lines.join("\n")
 }
 

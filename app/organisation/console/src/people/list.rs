@@ -130,8 +130,7 @@ fn columns(query: &ListQuery) -> Vec<Column> {
 fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
     let account = &person.account;
     let role = account.role.map(|role| view! { " "<span class="role">{i18n::role(role)}</span> });
-    let end_date =
-        last_moment(account.ends_at.as_deref()).map(|at| t!("console-end-date", "until", day = time::day(at)));
+    let end_date = last_moment(account.ends_at).map(|at| t!("console-end-date", "until", day = time::day(at)));
     let end_date = end_date.map(|text| view! { " "<span class="end-date">{text}</span> });
 
     let level = match person.level {

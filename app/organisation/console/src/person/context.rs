@@ -81,13 +81,12 @@ impl PersonContext {
     /// was added and last used.
     pub fn factor_facts(&self, factor: &FactorView) -> String {
         let now = self.frame.now;
-        let added_at = factor.added_at.parse().ok();
-        let used_at = factor.last_used_at.as_ref().and_then(|at| at.parse().ok());
+        let used_at = factor.last_used_at.map(Rfc3339::time);
 
         let facts = [
             factor.left.map(|count| t!("console-person-recovery-codes", "left", count = count)),
             factor.provider.as_ref().map(|name| t!("console-person-factor", "provider", provider = name)),
-            added_at.map(|at| method_added(at, factor.added_in.as_ref(), now)),
+            Some(method_added(factor.added_at.time(), factor.added_in.as_ref(), now)),
             Some(method_used(used_at, factor.last_used_in.as_ref(), now)),
         ];
         facts.into_iter().flatten().join(" · ")

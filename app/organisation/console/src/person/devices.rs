@@ -52,8 +52,7 @@ fn device_row(context: &PersonContext, device: &Device) -> AnyView {
 
 fn token_row(token: &AdminTokenView) -> AnyView {
     let title = t!("console-person-programs", "admin-token", name = &token.name).into_any();
-    let expiry = token.expires_at.parse().ok();
-    let expiry = expiry.map(|at| embed(&t!("app-password-valid-until", time = SLOT), view! { <Day at /> }));
-    let facts = in_one_line([token.scopes.join(", ").into_any()].into_iter().chain(expiry));
+    let expiry = embed(&t!("app-password-valid-until", time = SLOT), view! { <Day at=token.expires_at.time() /> });
+    let facts = in_one_line([token.scopes.join(", ").into_any(), expiry]);
     view! { <Item icon=IconName::Code title facts /> }.into_any()
 }

@@ -41,7 +41,7 @@ pub fn may_extend(context: &PersonContext) -> bool {
 }
 
 pub fn view(context: &PersonContext) -> Subpage {
-    let current = last_moment(context.account().ends_at.as_deref());
+    let current = last_moment(context.account().ends_at);
     let day = current.map(|at| i18n::time_zone().iso_day(at)).unwrap_or_default();
     let field = end_date_field(field!(SetEndDate.end_date), day, Presence::Required);
 

@@ -82,7 +82,7 @@ fn lede(context: &PersonContext) -> AnyView {
     let account = context.account();
     let now = context.frame.now;
     let active = match &account.last_used_at {
-        Some(at) => embed(&t!("console-person-last-active", time = SLOT), time_or_never(Some(at), now)),
+        Some(at) => embed(&t!("console-person-last-active", time = SLOT), time_or_never(Some(*at), now)),
         None => t!("console-person-never-signed-in").into_any(),
     };
     in_one_line([view! { <Address address=account.address.address.clone() /> }.into_any(), active])
@@ -139,18 +139,18 @@ fn details(context: &PersonContext) -> AnyView {
         .may(SupportAccounts)
         .then(|| section_link(t!("console-edit"), &title, context.url(paths::PERSON_DETAILS)));
 
-    let day = |at: &str| at.parse().ok().map(|at| view! { <Day at /> }.into_any());
+    let day = |at: Rfc3339| view! { <Day at=at.time() /> }.into_any();
     let former = (!account.former_addresses.is_empty()).then(|| with_addresses(&account.former_addresses.join(", ")));
     let role = account.role.map_or_else(|| t!("console-person-role", "none"), i18n::role);
-    let end_date = last_moment(account.ends_at.as_deref()).map(|at| i18n::time::full(at).into_any());
+    let end_date = last_moment(account.ends_at).map(|at| i18n::time::full(at).into_any());
 
     let facts = [
         (t!("account-user-name"), Some(user_name(context))),
         (t!("console-person-role"), Some(role.into_any())),
-        (t!("console-person-details", "created"), day(&account.created_at)),
+        (t!("console-person-details", "created"), Some(day(account.created_at))),
         (t!("console-person-details", "inviter"), context.person.inviter.as_deref().map(with_addresses)),
         (t!("console-end-date"), end_date),
-        (t!("console-people-status", "disabled"), account.disabled_at.as_deref().and_then(day)),
+        (t!("console-people-status", "disabled"), account.disabled_at.map(day)),
         (t!("console-person-details", "former-addresses"), former),
         (t!("console-person-details", "id"), Some(view! { <code>{account.id.clone()}</code> }.into_any())),
     ];

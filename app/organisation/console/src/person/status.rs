@@ -116,7 +116,7 @@ fn remedy(context: &PersonContext) -> Option<AnyView> {
 }
 
 fn describe(reason: &Reason, context: &PersonContext) -> String {
-    let at = |until: &str| until.parse().map(time::full).unwrap_or_default();
+    let at = |until: &Rfc3339| time::full(until.time());
     let names = |kind: &str| {
         let factors = context.account().factors.iter().filter(|factor| factor.kind == kind && !factor.suspended);
         factors.map(factor_name).join(", ")
@@ -130,7 +130,7 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         }
         Reason::DisabledByDirectory => t!("console-reason-disabled", "entry-disabled"),
         Reason::Ended { at } => {
-            let day = last_moment(Some(at.as_str())).map(time::day).unwrap_or_default();
+            let day = last_moment(Some(*at)).map(time::day).unwrap_or_default();
             t!("console-end-date", "passed", day = day)
         }
         Reason::AwaitsEnabling => t!("console-reason-disabled", "entry-back"),

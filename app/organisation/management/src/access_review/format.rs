@@ -63,7 +63,7 @@ impl ReviewFormat {
         match self {
             Self::Csv => {
                 let empty_cells = ",".repeat(COLUMNS.len() - 1);
-                format!("# End of the access review of {}. Rows: {rows}{empty_cells}\n", started_at.rfc3339())
+                format!("# End of the access review of {started_at}. Rows: {rows}{empty_cells}\n")
             }
             Self::Json => "\n]\n".to_owned(),
         }
@@ -86,10 +86,10 @@ fn cells(row: Row) -> [String; COLUMNS.len()] {
         level(row.level),
         // Write "no record", because a reviewer would take an empty cell to mean that the person never used the
         // application.
-        row.last_used_at.unwrap_or_else(|| "no record".to_owned()),
-        row.recorded_since.unwrap_or_default(),
-        row.needs_factor_by.unwrap_or_default(),
-        row.account_ends_at.unwrap_or_default(),
+        row.last_used_at.map_or_else(|| "no record".to_owned(), String::from),
+        row.recorded_since.map(String::from).unwrap_or_default(),
+        row.needs_factor_by.map(String::from).unwrap_or_default(),
+        row.account_ends_at.map(String::from).unwrap_or_default(),
         row.account_id.unwrap_or_default(),
         row.application_id,
     ]

@@ -5,7 +5,7 @@ use postern_applications::rules::{Member, Requirement};
 use postern_applications::{AccessVerdict, Application, Principal};
 use postern_core::assurance;
 use postern_core::factor::{email_code, is_second_factor, passkey};
-use postern_core::model::{FactorLevel, Timestamp, User};
+use postern_core::model::{FactorLevel, Rfc3339, Timestamp, User};
 use postern_core::rules::AllowListEntry;
 use postern_identity::accounts::FoundAccount;
 use postern_identity::people::AccountStatus;
@@ -34,14 +34,14 @@ pub(super) struct Row {
     pub level: Option<u8>,
     /// When the person last opened the application. `None` means that no use is recorded, and not that there was none:
     /// see `recorded_since`.
-    pub last_used_at: Option<String>,
+    pub last_used_at: Option<Rfc3339>,
     /// The time from which Postern has a complete record of the applications that this account opened. Earlier uses may
     /// be missing.
-    pub recorded_since: Option<String>,
+    pub recorded_since: Option<Rfc3339>,
     /// The deadline for the person to add a stronger factor. It is set if the application will require a higher level
     /// from that time, and the person cannot reach that level yet.
-    pub needs_factor_by: Option<String>,
-    pub account_ends_at: Option<String>,
+    pub needs_factor_by: Option<Rfc3339>,
+    pub account_ends_at: Option<Rfc3339>,
     pub account_id: Option<String>,
     pub application_id: String,
 }

@@ -102,7 +102,7 @@ impl AdminTokenService {
                 edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
                 edit.effects.add_values(scopes.iter().map(|scope| AuditValue::new("scopes", scope.scope())));
                 edit.effects.add_values([
-                    AuditValue::new("expires_at", &expires_at.rfc3339()),
+                    AuditValue::new("expires_at", &expires_at.to_string()),
                     AuditValue::new("id", &value.id().to_string()),
                 ]);
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use postern_applications::rules::Member;
 use postern_applications::{ApplicationFields, RefusedRequest, Source, UpcomingLevel, Warning};
-use postern_core::model::{GroupName, Secret, Timestamp, UserId};
+use postern_core::model::{GroupName, Rfc3339, Secret, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -38,7 +38,8 @@ pub struct ApplicationView {
     pub level: u8,
     /// When the application last sent a request to Postern. A request that another instance handled can take up to a
     /// minute to appear.
-    pub last_request_at: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub last_request_at: Option<Rfc3339>,
     /// Warnings about settings that may be a mistake. Each has a `warning` field, such as `admits-strangers` or
     /// `unknown-group`.
     #[schema(value_type = Vec<Object>)]
@@ -79,7 +80,8 @@ pub struct ApplicationDetails {
 #[schema(as = Refusal)]
 pub struct RefusalView {
     /// When it happened.
-    pub at: String,
+    #[schema(value_type = String)]
+    pub at: Rfc3339,
     /// The user name of the account. Null if the request was refused because it was invalid, and not because of who
     /// made it.
     pub account: Option<String>,

@@ -116,8 +116,8 @@ fn cells(ListedPerson { account, level, last_sign_in, .. }: ListedPerson) -> [St
         account.status.name().to_owned(),
         level.map(|level| level.to_string()).unwrap_or_default(),
         account.role.map(Role::name).unwrap_or_default().to_owned(),
-        last_sign_in.map(Timestamp::rfc3339).unwrap_or_default(),
-        account.created_at,
-        account.ends_at.unwrap_or_default(),
+        last_sign_in.map(|at| at.to_string()).unwrap_or_default(),
+        account.created_at.to_string(),
+        account.ends_at.map(String::from).unwrap_or_default(),
     ]
 }

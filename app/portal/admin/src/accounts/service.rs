@@ -10,7 +10,7 @@ use postern_core::factor::{email_code, passkey};
 use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::{
     AccessCode, DeviceHandle, EmailAddress, EnrolmentWindow, EventKind, EventSource, FactorId, FactorRecord,
-    PendingInvitation, RecoveryLink, Refusal, Secret, User,
+    PendingInvitation, RecoveryLink, Refusal, Rfc3339, Secret, User,
 };
 use postern_core::rules::limits;
 use postern_identity::Device;
@@ -43,7 +43,8 @@ pub struct IssuedRecoveryLink {
     #[schema(value_type = String)]
     pub code: Secret<String>,
     /// When the link and the code expire.
-    pub expires_at: String,
+    #[schema(value_type = String)]
+    pub expires_at: Rfc3339,
 }
 
 impl IssuedRecoveryLink {

@@ -70,7 +70,7 @@ fn cells(record: AuditRecord) -> [String; COLUMNS.len()] {
     let values = (!record.values.is_empty()).then(|| serde_json::json!(record.values).to_string());
     [
         record.id,
-        record.time,
+        record.time.to_string(),
         record.action,
         record.actor_type,
         record.actor.unwrap_or_default(),
@@ -100,9 +100,10 @@ mod tests {
 
     #[test]
     fn every_text_is_escaped_and_in_the_column_of_its_field() {
-        let mut record = serde_json::json!(AuditRecord::default());
+        let required = r#"{ "id": "", "time": "2027-01-15T08:00:00Z", "action": "", "actor_type": "", "count": 1 }"#;
+        let mut record = serde_json::json!(serde_json::from_str::<AuditRecord>(required).expect("a record"));
         let mut names: Vec<String> = record.as_object().expect("an object").keys().cloned().collect();
-        names.retain(|name| name != "level" && name != "count");
+        names.retain(|name| !["level", "count", "time"].contains(&name.as_str()));
         for name in &names {
             // Start each value with a hyphen, which a spreadsheet would read as a formula. This happens in practice,
             // because one random id in 64 starts with a hyphen.

@@ -18,7 +18,7 @@ use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::Target;
 use postern_core::model::{
     Account, EmailAddress, EventKind, FactorKind, FactorLevel, FactorRecord, Network, NextAttempt, PendingInvitation,
-    SendLimit, User,
+    Rfc3339, SendLimit, User,
 };
 use postern_core::rules::limits;
 use postern_identity::accounts::records::RecoveryTicket;
@@ -293,7 +293,7 @@ impl DiagnosisService {
     }
 
     /// Returns when the account's recovery link expires, if it has one that works.
-    async fn recovery_link_expiry(&self, found: &FoundAccount) -> Result<Option<String>, InternalError> {
+    async fn recovery_link_expiry(&self, found: &FoundAccount) -> Result<Option<Rfc3339>, InternalError> {
         let Some(link) = found.user.account.as_ref().and_then(|account| account.recovery_link) else { return Ok(None) };
         let mut tx = self.admin.backend.begin();
         let is_current = RecoveryTicket { user: found.id, link }.is_current(&found.user, tx.now);

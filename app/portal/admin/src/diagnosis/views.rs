@@ -1,7 +1,7 @@
 //! What the use cases for diagnosing sign-ins return. Times are RFC 3339.
 
 use postern_applications::ApplicationVerdict;
-use postern_core::model::{DisplayAddress, SendLimit};
+use postern_core::model::{DisplayAddress, Rfc3339, SendLimit};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -19,13 +19,13 @@ pub enum Reason {
     /// enables it.
     AwaitsEnabling,
     /// The account's end date has passed.
-    Ended { at: String },
+    Ended { at: Rfc3339 },
     /// There is no account. Signing in creates one.
     NoAccount,
     /// There is no account, and the sign-up policy does not allow creating one.
     SignUpClosed,
     /// The account has not signed in yet. Its invitation is valid until this time.
-    Invited { until: String },
+    Invited { until: Rfc3339 },
     /// The directory has added the account, and nobody has sent its invitation yet.
     InvitationNotSent,
     /// The account has never signed in, and its invitation has expired.
@@ -37,11 +37,11 @@ pub enum Reason {
     /// address.
     MailboxDisabled,
     /// After too many failed attempts, the person must wait until the given time before trying this factor again.
-    FactorWaits { factor: String, until: String },
+    FactorWaits { factor: String, until: Rfc3339 },
     /// The factor is locked out until the owner verifies another factor or the account is unblocked.
     FactorBlocked { factor: String },
     /// After wrong codes, the person must wait until the given time before trying this RADIUS application again.
-    ApplicationWaits { application: String, until: String },
+    ApplicationWaits { application: String, until: Rfc3339 },
     /// No usable second factor remains, so sign-in requires a recovery link.
     RecoveryLinkNeeded,
     /// A "This wasn't me" report has suspended factors.
@@ -56,7 +56,7 @@ pub enum Reason {
     /// The email address is reserved because it used to belong to an account with a second factor.
     AddressReserved,
     /// An email rate limit blocks new codes until the given time.
-    SendsUsedUp { limit: SendLimit, until: String },
+    SendsUsedUp { limit: SendLimit, until: Rfc3339 },
     /// Email codes were lengthened to eight digits after too many failed attempts.
     LongerCodes,
     /// Portal policy requires the account to enrol a second factor first.
@@ -64,7 +64,7 @@ pub enum Reason {
     /// Every recovery code is used.
     NoRecoveryCodeLeft,
     /// A recovery link works until this time.
-    RecoveryLinkIssued { until: String },
+    RecoveryLinkIssued { until: Rfc3339 },
     /// The factor with this name is of a kind that this build of Postern does not support.
     FactorUnsupported { name: String },
     /// The stored state of the factor with this name is corrupt.
@@ -88,7 +88,7 @@ pub enum Reason {
     /// The last email could not be sent in time.
     EmailExpired,
     /// The person's IP network has reached its rate limit on new sessions, which lasts until the given time.
-    TooManySessions { until: String },
+    TooManySessions { until: Rfc3339 },
     /// The store fails its health check, for example because its disk is full or nearly so.
     StoreUnhealthy { problem: String },
 }

@@ -1,6 +1,6 @@
 //! The delivery status of the last email to a person, for admins to see.
 
-use postern_core::model::{EmailKind, Timestamp};
+use postern_core::model::{EmailKind, Rfc3339, Timestamp};
 use postern_identity::accounts::records::{EmailOutcome, EmailRecord};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -14,7 +14,8 @@ pub struct LastEmail {
     /// Whether the email was sent, is still waiting or has failed.
     pub status: EmailStatus,
     /// When the email reached this status.
-    pub at: String,
+    #[schema(value_type = String)]
+    pub at: Rfc3339,
     /// The mail server's reply, without addresses, codes and links, or why the server could not be reached. Null unless
     /// an attempt has failed.
     #[schema(example = "550 5.1.1 no such user")]

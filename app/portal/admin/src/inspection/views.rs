@@ -1,7 +1,7 @@
 //! What the use cases for listing and showing accounts return. Times are RFC 3339.
 
 use postern_applications::{LinkStatus, LinkView};
-use postern_core::model::{Account, AdminToken, BrowserName, DisplayAddress, GroupName, Role, Timestamp};
+use postern_core::model::{Account, AdminToken, BrowserName, DisplayAddress, GroupName, Rfc3339, Role, Timestamp};
 use postern_identity::DeviceView;
 use postern_identity::people::{AccountStatus, LifecycleState};
 use serde::{Deserialize, Serialize};
@@ -66,13 +66,17 @@ macro_rules! account_view {
             #[schema(value_type = AddressMembers, inline)]
             pub address: DisplayAddress,
             /// When the account was created.
-            pub created_at: String,
+            #[schema(value_type = String)]
+            pub created_at: Rfc3339,
             /// When the account was last used, or null if the person has never signed in.
-            pub last_used_at: Option<String>,
+            #[schema(value_type = Option<String>)]
+            pub last_used_at: Option<Rfc3339>,
             /// When the account was disabled, or null if it is enabled.
-            pub disabled_at: Option<String>,
+            #[schema(value_type = Option<String>)]
+            pub disabled_at: Option<Rfc3339>,
             /// When the account's access ends, or null if it has no end date.
-            pub ends_at: Option<String>,
+            #[schema(value_type = Option<String>)]
+            pub ends_at: Option<Rfc3339>,
             /// `administrator`, `help-desk`, `auditor` or null.
             #[schema(value_type = Option<String>)]
             pub role: Option<Role>,
@@ -176,13 +180,15 @@ pub struct FactorView {
     /// never approve a passkey on the strength of it.
     pub provider: Option<String>,
     /// When the factor was added.
-    pub added_at: String,
+    #[schema(value_type = String)]
+    pub added_at: Rfc3339,
     /// The `browser` and operating `system` that were used to add the factor, if known. The browser reports them, and
     /// Postern cannot verify them.
     #[schema(value_type = Option<Object>)]
     pub added_in: Option<BrowserName>,
     /// When the factor was last verified.
-    pub last_used_at: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub last_used_at: Option<Rfc3339>,
     /// The `browser` and operating `system` in which the factor was last used, if known.
     #[schema(value_type = Option<Object>)]
     pub last_used_in: Option<BrowserName>,
@@ -210,9 +216,11 @@ pub struct SessionView {
     /// The network from which the session was last used.
     pub network: String,
     /// When the sign-in took place.
-    pub begun_at: String,
+    #[schema(value_type = String)]
+    pub begun_at: Rfc3339,
     /// When the session was last used.
-    pub last_seen_at: String,
+    #[schema(value_type = String)]
+    pub last_seen_at: Rfc3339,
 }
 
 /// A token for the admin API. Its value is never shown again.
@@ -225,7 +233,8 @@ pub struct AdminTokenView {
     /// The scopes, such as `accounts:read`.
     pub scopes: Vec<String>,
     /// When the token expires.
-    pub expires_at: String,
+    #[schema(value_type = String)]
+    pub expires_at: Rfc3339,
 }
 
 impl From<&AdminToken> for AdminTokenView {
@@ -243,7 +252,8 @@ impl From<&AdminToken> for AdminTokenView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct EventView {
     /// When it happened.
-    pub at: String,
+    #[schema(value_type = String)]
+    pub at: Rfc3339,
     /// What happened.
     pub what: String,
     /// The kind of factor.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use postern_applications::Groups;
-use postern_core::model::{DisplayAddress, GroupName, Timestamp, User, UserName};
+use postern_core::model::{DisplayAddress, GroupName, Rfc3339, Timestamp, User, UserName};
 use postern_core::rules::limits::INVITATION_LIFETIME;
 use postern_identity::accounts::address_of;
 use postern_identity::import::FileProblem;
@@ -30,9 +30,11 @@ pub struct Invitation {
     #[schema(value_type = Vec<String>)]
     pub created_groups: Vec<GroupName>,
     /// When the account's access ends, or null if it has no end date.
-    pub ends_at: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub ends_at: Option<Rfc3339>,
     /// When the invitation expires.
-    pub until: String,
+    #[schema(value_type = String)]
+    pub until: Rfc3339,
     /// Whether it has expired.
     pub expired: bool,
     /// Whether the invitation has been emailed. It is false for an account that was created from the directory and has

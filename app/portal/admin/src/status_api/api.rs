@@ -1,7 +1,7 @@
 //! `/api/v1/admin`: the status of the process and its store, and the log level. Operators authenticate with a name and
 //! a password; without configured credentials these routes do not exist. They use neither sessions nor cookies.
 
-use postern_core::model::Network;
+use postern_core::model::{Network, Rfc3339};
 use postern_core::port::StoreStatus;
 use postern_web::api::prelude::*;
 use postern_web::api::schemas::ServiceStatus;
@@ -38,8 +38,8 @@ struct Server {
     #[schema(example = "0.4.0")]
     version: &'static str,
     /// The time on the server.
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    datetime: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    datetime: Rfc3339,
     /// Seconds since the start of the process.
     #[schema(minimum = 0, example = 86_400)]
     uptime: u64,
@@ -73,8 +73,8 @@ struct Database {
     #[schema(example = "7.0.15")]
     version: Option<String>,
     /// The time on the server.
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    datetime: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    datetime: Rfc3339,
 }
 
 /// The storage backend. `embedded` is a local database file.

@@ -6,7 +6,7 @@
 use axum::extract::FromRequestParts;
 use http::HeaderMap;
 use http::request::Parts;
-use postern_core::model::{ApiKeyOptions, Network};
+use postern_core::model::{ApiKeyOptions, Network, Rfc3339};
 use postern_web::api::header::text;
 use postern_web::api::prelude::*;
 use serde_json::json;
@@ -71,8 +71,8 @@ struct MadeApiKey {
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     api_key_value: String,
     /// Creation time.
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    created_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: Rfc3339,
 }
 
 /// Request an API key
@@ -158,10 +158,10 @@ struct AboutApiKey {
     email: String,
     #[schema(required = false, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     api_key_value: String,
-    #[schema(required = false, format = DateTime, example = "2026-11-22T07:00:00Z")]
-    activated_at: String,
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    created_at: Option<String>,
+    #[schema(value_type = String, required = false, format = DateTime, example = "2026-11-22T07:00:00Z")]
+    activated_at: Rfc3339,
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: Option<Rfc3339>,
 }
 
 /// Activate an API key

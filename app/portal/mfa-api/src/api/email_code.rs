@@ -3,7 +3,7 @@
 use axum::extract::Query;
 use axum::extract::rejection::QueryRejection;
 use postern_core::factor::email_code::{KIND, PendingEmailCode};
-use postern_core::model::{AddressError, Language, Refusal, SubjectId};
+use postern_core::model::{AddressError, Language, Refusal, Rfc3339, SubjectId};
 use postern_identity::email::{DeliveryStatus, ServiceDelivery};
 use postern_web::api::prelude::*;
 use postern_web::api::problem_kind::{NOT_AN_ADDRESS, NOT_FOUND};
@@ -69,8 +69,8 @@ struct ClientEmailCode {
     /// email address.
     #[schema(example = 6)]
     digits: u8,
-    #[schema(format = DateTime, example = "2026-12-24T18:30:00Z")]
-    expires_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-12-24T18:30:00Z")]
+    expires_at: Rfc3339,
     /// The language in which Postern has written the email. It is absent if `deliver` was `false`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, example = "en")]

@@ -176,8 +176,8 @@ struct ClientWait {
     #[schema(minimum = 50, example = 52)]
     wrong_codes: u32,
     /// When the user may try again. Until then, every code is rejected.
-    #[schema(format = "date-time", example = "2026-12-24T18:30:00.000Z")]
-    waits_until: String,
+    #[schema(value_type = String, format = "date-time", example = "2026-12-24T18:30:00.000Z")]
+    waits_until: postern_core::model::Rfc3339,
 }
 
 /// List throttled users

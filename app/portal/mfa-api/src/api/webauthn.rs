@@ -3,7 +3,7 @@
 
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
-use postern_core::model::{SubjectId, Timestamp};
+use postern_core::model::{Rfc3339, SubjectId, Timestamp};
 use postern_sign_in::factors::passkey::schemas::{PublicKeyCredentialCreationOptionsJSON, RequestOptions};
 use postern_web::api::prelude::*;
 
@@ -220,11 +220,11 @@ struct ClientCredential {
     /// sign-in without a user name.
     user_verified: bool,
     /// When the passkey was registered or imported.
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    created_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: Rfc3339,
     /// When the user last authenticated with the passkey. Null if they have never used it.
-    #[schema(required = true, format = DateTime, example = "2026-11-23T08:00:00Z")]
-    last_used_at: Option<String>,
+    #[schema(value_type = Option<String>, required = true, format = DateTime, example = "2026-11-23T08:00:00Z")]
+    last_used_at: Option<Rfc3339>,
 }
 
 impl From<RegisteredPasskey> for ClientCredential {

@@ -1,6 +1,6 @@
 //! The routes of drills, in which custodians prove that they still have their shares.
 
-use postern_core::model::{DrillId, Network, QuorumId, Timestamp};
+use postern_core::model::{DrillId, Network, QuorumId, Rfc3339, Timestamp};
 use postern_web::api::prelude::*;
 
 use super::body::JsonOrForm;
@@ -60,8 +60,8 @@ pub struct QuorumDrill {
     #[schema(minimum = 2, maximum = 255, example = 2)]
     pub threshold: u8,
     /// When the current challenge was issued (RFC 3339).
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    pub started_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    pub started_at: Rfc3339,
     /// The challenge that custodians sign, as part of the message `postern quorum drill v1 ID CHALLENGE`.
     #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "Zx0bTqj3Q4uYV5n2mJcE1g")]
     pub challenge: String,
@@ -81,8 +81,8 @@ pub struct QuorumDrillCustodian {
     /// Whether the custodian has signed the current challenge.
     pub answered: bool,
     /// When the custodian last signed a challenge, in this drill or an earlier one. Null if they never have.
-    #[schema(format = DateTime, example = "2026-11-22T06:05:00Z")]
-    pub answered_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, example = "2026-11-22T06:05:00Z")]
+    pub answered_at: Option<Rfc3339>,
 }
 
 fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {

@@ -1,6 +1,6 @@
 //! The routes of quorum sessions, in which custodians combine their shares to create TOTP codes.
 
-use postern_core::model::{Network, QuorumId, Secret};
+use postern_core::model::{Network, QuorumId, Rfc3339, Secret};
 use postern_web::api::prelude::*;
 
 use super::body::JsonOrForm;
@@ -69,8 +69,8 @@ pub struct QuorumSession {
     #[schema(minimum = 2, maximum = 255, example = 3)]
     pub threshold: u8,
     /// When the session ends and its shares are deleted (RFC 3339).
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    pub expires_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    pub expires_at: Rfc3339,
 }
 
 /// Start a quorum session
@@ -144,8 +144,8 @@ pub struct QuorumProgress {
     #[schema(minimum = 2, maximum = 255, example = 3)]
     pub threshold: u8,
     /// When the session ends and its shares are deleted (RFC 3339).
-    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
-    pub expires_at: String,
+    #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
+    pub expires_at: Rfc3339,
 }
 
 /// Get the state of a quorum session

@@ -245,7 +245,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, start: Option<Change
             <Facts>
                 <Fact name=t!("report-what")><strong>{event}</strong></Fact>
                 <Fact name=t!("report-at")>
-                    <time datetime=at.rfc3339()>{time::day_and_time(at)}</time>
+                    <time datetime=at.to_string()>{time::day_and_time(at)}</time>
                 </Fact>
                 <Fact name=t!("report-from")>{network}</Fact>
             </Facts>

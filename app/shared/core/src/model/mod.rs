@@ -68,7 +68,7 @@ pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
 pub use request_field::RequestField;
 pub use secret::Secret;
 pub use target::{InvalidTarget, Target};
-pub use time::{InvalidTime, TimeBounds, Timestamp};
+pub use time::{InvalidTime, Rfc3339, TimeBounds, Timestamp};
 pub use time_zone::{TimeZone, UnknownTimeZone};
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
 pub use user::{Proof, SessionEntry, SessionOrigin, Subject, TransferState, User};

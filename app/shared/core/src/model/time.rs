@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
-use time::format_description::well_known::Rfc3339;
+use time::format_description::well_known;
 use time::macros::datetime;
 
 const MIN_RFC3339_SECS: i64 = datetime!(0000-01-01 00:00:00 UTC).unix_timestamp();
@@ -103,12 +103,43 @@ impl Timestamp {
         (MIN_RFC3339_SECS..=MAX_RFC3339_SECS).contains(&self.0.div_euclid(1000))
     }
 
-    /// Returns the time in the form `2027-01-15T08:00:00Z` (RFC 3339 §5.6), in whole seconds. Times outside of the
-    /// years 0 to 9999, which that form cannot express, become the nearest one that it can.
-    pub fn rfc3339(self) -> String {
-        let secs = self.0.div_euclid(1000).clamp(MIN_RFC3339_SECS, MAX_RFC3339_SECS);
-        let at = OffsetDateTime::UNIX_EPOCH + time::Duration::seconds(secs);
-        at.format(&Rfc3339).unwrap_or_default()
+    /// Returns the time in whole seconds. Times outside of the years 0 to 9999, which RFC 3339 cannot express, become
+    /// the nearest one that it can.
+    pub fn rfc3339(self) -> Rfc3339 {
+        Rfc3339(Self::from_secs(self.0.div_euclid(1000).clamp(MIN_RFC3339_SECS, MAX_RFC3339_SECS)))
+    }
+}
+
+/// A time that is shown and serialised in the form `2027-01-15T08:00:00Z` (RFC 3339 §5.6), for APIs and files. A
+/// [`Timestamp`] is serialised as a number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
+pub struct Rfc3339(Timestamp);
+
+impl Rfc3339 {
+    /// Returns the time, for calculations and for other formats.
+    pub const fn time(self) -> Timestamp {
+        self.0
+    }
+}
+
+impl fmt::Display for Rfc3339 {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let at = OffsetDateTime::UNIX_EPOCH + time::Duration::milliseconds(self.0.0);
+        f.pad(&at.format(&well_known::Rfc3339).map_err(|_| fmt::Error)?)
+    }
+}
+
+impl From<Rfc3339> for String {
+    fn from(time: Rfc3339) -> Self {
+        time.to_string()
+    }
+}
+
+impl TryFrom<String> for Rfc3339 {
+    type Error = InvalidTime;
+    fn try_from(text: String) -> Result<Self, InvalidTime> {
+        text.parse().map(Timestamp::rfc3339)
     }
 }
 
@@ -128,7 +159,7 @@ impl Sub<Duration> for Timestamp {
 
 impl fmt::Display for Timestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.rfc3339())
+        self.rfc3339().fmt(f)
     }
 }
 
@@ -174,7 +205,7 @@ pub struct InvalidTime;
 impl FromStr for Timestamp {
     type Err = InvalidTime;
     fn from_str(text: &str) -> Result<Self, InvalidTime> {
-        let at = OffsetDateTime::parse(text, &Rfc3339).map_err(|_| InvalidTime)?;
+        let at = OffsetDateTime::parse(text, &well_known::Rfc3339).map_err(|_| InvalidTime)?;
         i64::try_from(at.unix_timestamp_nanos() / 1_000_000).map(Self).map_err(|_| InvalidTime)
     }
 }
@@ -205,7 +236,7 @@ mod tests {
     #[test]
     fn rfc3339_round_trips_and_accepts_utc_offsets() {
         let at = Timestamp::from_secs(1_800_000_000);
-        assert_eq!(at.rfc3339().parse::<Timestamp>().expect("a time"), at);
+        assert_eq!(at.to_string().parse::<Timestamp>().expect("a time"), at);
         assert_eq!(
             "2027-01-15T09:00:00.250+01:00".parse::<Timestamp>().expect("a time"),
             at + Duration::from_millis(250)
@@ -215,14 +246,14 @@ mod tests {
 
     #[test]
     fn times_beyond_32_bits_are_formatted() {
-        assert_eq!(Timestamp::from_secs(20_000_000_000).rfc3339(), "2603-10-11T11:33:20Z");
+        assert_eq!(Timestamp::from_secs(20_000_000_000).to_string(), "2603-10-11T11:33:20Z");
     }
 
     #[test]
     fn times_beyond_four_digit_years_are_formatted_as_the_nearest_time() {
         let in_year_10000: Timestamp = "9999-12-31T23:00:00-05:00".parse().expect("a time");
 
-        assert_eq!(in_year_10000.rfc3339(), "9999-12-31T23:59:59Z");
-        assert_eq!(Timestamp::from_millis(i64::MIN).rfc3339(), "0000-01-01T00:00:00Z");
+        assert_eq!(in_year_10000.to_string(), "9999-12-31T23:59:59Z");
+        assert_eq!(Timestamp::from_millis(i64::MIN).to_string(), "0000-01-01T00:00:00Z");
     }
 }

@@ -154,7 +154,7 @@ mod tests {
             let first = zone.parse_start(day).expect("a day");
             let end = zone.parse_end(day).expect("a day");
 
-            assert_eq!(first.rfc3339(), start);
+            assert_eq!(first.to_string(), start);
             assert_eq!(first.until(end).as_secs(), hours * 3600, "{day}");
             assert_eq!([zone.iso_day(first), zone.iso_day(end.just_before())], [day, day]);
             assert_eq!(zone.start_of_epoch_day(zone.epoch_day(end.just_before())), Some(first));

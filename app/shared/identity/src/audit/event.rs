@@ -1,6 +1,6 @@
 //! Audit events and their exported form.
 
-use postern_core::model::{AdminTokenId, EmailAddress, EventKind, FactorKind, Timestamp, User, UserId};
+use postern_core::model::{AdminTokenId, EmailAddress, EventKind, FactorKind, Rfc3339, Timestamp, User, UserId};
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 use utoipa::ToSchema;
@@ -416,13 +416,13 @@ impl AuditEvent {
 }
 
 /// An audit event in the form in which it is exported. Fields that do not apply are null.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AuditRecord {
     /// A unique id. Sorting by id puts events in order of time.
     pub id: String,
     /// When the event happened.
-    #[schema(format = DateTime)]
-    pub time: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub time: Rfc3339,
     /// What happened, such as `account.disabled`.
     pub action: String,
     /// How the actor was authenticated: `session`, `app_password`, `admin_token`, `admin_password`, `command_line`,

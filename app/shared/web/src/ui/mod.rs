@@ -89,7 +89,7 @@ pub mod prelude {
     pub use axum::{Extension, Router};
     pub use leptos::prelude::*;
     pub use leptos::server_fn::ServerFn;
-    pub use postern_core::model::{FactorId, FactorKind, Refusal, Timestamp};
+    pub use postern_core::model::{FactorId, FactorKind, Refusal, Rfc3339, Timestamp};
     pub use postern_identity::IdentityServices;
     pub use postern_identity::i18n::{self, Message, SLOT};
     pub use postern_identity::sessions::SessionState;

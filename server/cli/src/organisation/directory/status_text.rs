@@ -15,8 +15,8 @@ pub(super) fn status(DirectoryDetails { status, report }: &DirectoryDetails) -> 
         ("state", Some(health_text(status))),
         ("last error", failure.map(Failure::message)),
         ("running", status.running.as_ref().map(progress)),
-        ("last success", Some(or_never(status.last_success_at.as_deref()))),
-        ("next run", Some(status.next_run_at.clone())),
+        ("last success", Some(or_never(status.last_success_at))),
+        ("next run", Some(status.next_run_at.to_string())),
         ("invitations", Some(if status.invites { "emailed" } else { "not emailed" }.to_owned())),
         ("waiting", report.and_then(waiting)),
         ("to review", report.and_then(to_review)),
@@ -61,7 +61,7 @@ fn run(run: &Run) -> [String; 6] {
     };
     let times = u64::from(run.repetitions) + 1;
     [
-        run.started_at.clone(),
+        run.started_at.to_string(),
         kind_name(run.kind).to_owned(),
         sanitize(run.started_by.as_deref().unwrap_or("-")),
         format!("{} ms", run.duration_ms),

@@ -1,3 +1,4 @@
+use postern_core::model::Timestamp;
 use postern_directory::{
     ChangeCounts, ChangeKind, Conflict, ConflictKind, Counts, DirectoryStatus, EntryProblem, EntryProblemKind, Failure,
     Health, Person, PlannedChange, Proposal, ReadSummary, Report, Run,
@@ -11,7 +12,7 @@ use crate::Command;
 use crate::organisation::arguments::sync_request;
 
 const DIGEST: &str = "5d41402abc4b2a76b9719d911017c592";
-const TIME: &str = "2027-01-15T08:00:00Z";
+const TIME: Timestamp = Timestamp::from_secs(1_800_000_000);
 
 fn person(name: &str) -> Person {
     Person {
@@ -42,7 +43,7 @@ fn run(kind: RunKind, outcome: Outcome) -> Run {
     Run {
         kind,
         started_by: None,
-        started_at: TIME.to_owned(),
+        started_at: TIME.rfc3339(),
         duration_ms: 40,
         outcome,
         failure: None,
@@ -223,9 +224,9 @@ fn status_shows_progress_what_waits_and_the_last_runs() {
         health: Health::Ok,
         hold: None,
         consecutive_failures: 0,
-        last_success_at: Some(TIME.to_owned()),
-        next_run_at: TIME.to_owned(),
-        running: Some(Progress { kind: RunKind::Manual, started_at: TIME.to_owned(), done: 3, total: Some(8) }),
+        last_success_at: Some(TIME.rfc3339()),
+        next_run_at: TIME.rfc3339(),
+        running: Some(Progress { kind: RunKind::Manual, started_at: TIME.rfc3339(), done: 3, total: Some(8) }),
         runs: vec![Run { repetitions: 11, ..run(RunKind::Scheduled, Outcome::Completed) }],
     };
     let failed_once = DirectoryStatus { consecutive_failures: 1, ..status.clone() };

@@ -200,7 +200,7 @@ fn list(review: &Review, title: String, people: &AffectedPeople, now: Timestamp)
             account_link(&account),
             view! { <bdi class="quiet">{account.address.address}</bdi> }.into_any(),
             view! { <Level level=person.level /> }.into_any(),
-            view! { <span class="quiet">{time_or_never(account.last_used_at.as_deref(), now)}</span> }.into_any(),
+            view! { <span class="quiet">{time_or_never(account.last_used_at, now)}</span> }.into_any(),
         ])
     };
     let rows: Vec<_> = people.items.iter().map_while(row).collect();

@@ -16,7 +16,7 @@ pub fn TimeOfDay(
     let is_today = use_context::<Site>().is_none_or(|site| zone.date(site.now()) == zone.date(at));
     let text = if is_today { time::time_of_day(at) } else { time::day_and_time(at) };
 
-    view! { <time datetime=at.rfc3339()>{text}</time> }
+    view! { <time datetime=at.to_string()>{text}</time> }
 }
 
 /// Shows how long ago an event happened, as in "3 hours ago". After a day or more, shows its date and time instead.
@@ -27,7 +27,7 @@ pub fn RelativeTime(
     /// The current time.
     now: Timestamp,
 ) -> impl IntoView {
-    view! { <time datetime=at.rfc3339()>{time::relative(at, now)}</time> }.into_any()
+    view! { <time datetime=at.to_string()>{time::relative(at, now)}</time> }.into_any()
 }
 
 /// A date without a time.
@@ -36,7 +36,7 @@ pub fn Day(
     /// Any time on the day to show. The date is taken in the portal's time zone.
     at: Timestamp,
 ) -> impl IntoView {
-    view! { <time datetime=at.rfc3339()>{time::day(at)}</time> }
+    view! { <time datetime=at.to_string()>{time::day(at)}</time> }
 }
 
 /// A line stating the portal origin and creation date, for printouts and downloads.

@@ -109,7 +109,7 @@ async fn start_of_a_level_and_end_of_an_account_are_announced_and_then_applied()
 
     let columns = ["path", "access", "needs_factor_by"];
     assert_eq!(app.access_review(&columns).await, [format!("/ allowed {starts_at}").as_str(), "/help allowed null"]);
-    assert_eq!(app.access_review(&["account_ends_at"]).await[0], ends_at.rfc3339());
+    assert_eq!(app.access_review(&["account_ends_at"]).await[0], ends_at.to_string());
 
     app.advance(MINUTE);
     assert_eq!(app.access_review(&columns).await, ["/ level-too-low null", "/help allowed null"]);
@@ -136,7 +136,7 @@ async fn last_use_follows_a_long_session_daily_and_outlives_the_audit_log_and_a_
 
     change_wiki(&app, json!({ "name": "Handbook" })).await.done();
     app.advance(app.portal.backend.settings.audit_retention);
-    assert_eq!(app.access_review(&["last_used_at"]).await, [(start + DAY).rfc3339()]);
+    assert_eq!(app.access_review(&["last_used_at"]).await, [(start + DAY).to_string()]);
 }
 
 #[tokio::test]
@@ -150,7 +150,7 @@ async fn refreshing_a_token_counts_as_use() {
 
     app.advance(DAY * 5);
     notes.refresh(&app, &tokens).await.expect("tokens");
-    assert_eq!(app.access_review(&["last_used_at"]).await, [app.now().rfc3339()]);
+    assert_eq!(app.access_review(&["last_used_at"]).await, [app.now().to_string()]);
 }
 
 #[tokio::test]

@@ -2,6 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
+use postern_core::model::Rfc3339;
 use postern_management::RefusalView;
 use postern_sso::oidc::Parameters;
 use serde_json::json;
@@ -17,7 +18,7 @@ async fn refusals(app: &TestApp) -> Vec<RefusalView> {
     app.portal.organisation.management.applications().get("Wiki").await.done().refusals
 }
 
-async fn last_request(app: &TestApp) -> Option<String> {
+async fn last_request(app: &TestApp) -> Option<Rfc3339> {
     app.portal.organisation.management.applications().get("Wiki").await.done().application.last_request_at
 }
 
