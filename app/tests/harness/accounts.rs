@@ -253,7 +253,7 @@ impl Visitor {
     /// Signs in with a TOTP code and advances the clock to the next time step.
     pub async fn sign_in_with_totp(&self, phone: &Phone) -> Self {
         let browser = self.sign_in_with(ADA, &totp(&phone.code(self.app.now()))).await;
-        self.app.advance(Duration::from_secs(phone.setting.period));
+        self.app.advance(Duration::from_secs(phone.period));
         browser
     }
 

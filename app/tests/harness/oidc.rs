@@ -1,4 +1,4 @@
-//! Simulated applications that sign people in with OpenID Connect.
+//! Runs the tests' OpenID Connect client against the use cases, without HTTP.
 
 #![expect(clippy::disallowed_methods, reason = "tests build store keys")]
 
@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::sync::Arc;
 
-use data_encoding::BASE64URL_NOPAD;
 use postern_applications::{
     Application, ApplicationFields, Declarations, GateSettings, OpenIdApplication, Source, tables,
 };
@@ -14,16 +13,14 @@ use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use postern_core::port::{Expect, Key, Store as _, Write};
 use postern_sso::oidc::{Authorization, ClientCredentials, Parameters, TokenResponse};
-use serde_json::Value;
+pub use postern_testing::oidc::claims_of;
+use postern_testing::oidc::{PKCE, VERIFIER, authorization, redemption, renewal};
 use tokio::sync::OnceCell;
 
 use crate::harness::{ResultExt, TestApp, Visitor};
 
 pub const REDIRECT_URI: &str = "https://app.example.org/callback";
 const SECRET: &str = "0123456789abcdef0123456789abcdef";
-/// The example of RFC 7636, appendix B.
-const VERIFIER: &str = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";
-const CHALLENGE: &str = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM";
 
 /// An application, and what it requires of a session.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -121,14 +118,8 @@ impl Client {
         let oidc = &browser.app.portal.organisation.oidc;
         let context = &browser.context;
         let registration = self.registration(&browser.app);
-        let query = Parameters::from_iter([
-            ("client_id", registration.id.as_str()),
-            ("redirect_uri", redirect_uri),
-            ("code_challenge", CHALLENGE),
-            ("code_challenge_method", "S256"),
-            ("response_type", "code"),
-            ("scope", "openid offline_access"),
-        ]);
+        let changes = [PKCE[0], PKCE[1], ("scope", "openid offline_access")];
+        let query = Parameters::from_iter(authorization(&registration.id, redirect_uri, &changes));
         let (application, callback) = oidc.find_callback(&query, context.network).await.expect("an application");
         let mut request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
         request.confirm();
@@ -144,18 +135,12 @@ impl Client {
     }
 
     pub async fn redeem_at(self, app: &TestApp, code: &str, redirect_uri: &str) -> Option<TokenResponse> {
-        let form = [
-            ("grant_type", "authorization_code"),
-            ("code", code),
-            ("redirect_uri", redirect_uri),
-            ("code_verifier", VERIFIER),
-        ];
-        self.exchange(app, &form).await
+        self.exchange(app, &redemption(code, redirect_uri, &[VERIFIER])).await
     }
 
     pub async fn refresh(self, app: &TestApp, tokens: &TokenResponse) -> Option<TokenResponse> {
         let token = tokens.refresh_token.as_ref().expect("a refresh token");
-        self.exchange(app, &[("grant_type", "refresh_token"), ("refresh_token", token.expose())]).await
+        self.exchange(app, &renewal(token.expose())).await
     }
 
     async fn exchange(self, app: &TestApp, form: &[(&str, &str)]) -> Option<TokenResponse> {
@@ -199,10 +184,4 @@ pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
 
 fn claim(token: &str, name: &str) -> Option<String> {
     claims_of(token)[name].as_str().map(str::to_owned)
-}
-
-/// Returns the claims of a JWT, without verifying it.
-pub fn claims_of(token: &str) -> Value {
-    let payload = BASE64URL_NOPAD.decode(token.split('.').nth(1).expect("a payload").as_bytes()).expect("base64url");
-    serde_json::from_slice(&payload).expect("JSON")
 }

@@ -141,7 +141,7 @@ impl Visitor {
     }
 
     pub async fn start_totp_with(&self, setting: Setting) -> Phone {
-        Phone::scan(&self.try_start_totp(setting).await.done())
+        Phone::scan(self.try_start_totp(setting).await.done().provisioning.uri.expose())
     }
 
     pub async fn try_start_totp(&self, setting: Setting) -> Result<TotpEnrolment> {
@@ -156,7 +156,7 @@ impl Visitor {
     pub async fn enrol_totp(&self) -> Phone {
         let phone = self.start_totp().await;
         assert!(self.submit_totp(&phone.code(self.app.now())).await.done().confirmed_now);
-        self.app.advance(Duration::from_secs(phone.setting.period));
+        self.app.advance(Duration::from_secs(phone.period));
         phone
     }
 

@@ -7,7 +7,7 @@ use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::prometheus::Scrape;
-use testkit::radius::{RadiusClient, Verdict};
+use testkit::radius::{Outcome, RadiusClient};
 use testkit::redis::free_port;
 
 use crate::ROUNDS;
@@ -177,7 +177,7 @@ impl Client {
 
     async fn is_accepted(&mut self, user: &mut User, code: &str) -> bool {
         match self {
-            Self::Radius(client) => client.log_in(user.address(), code).await == Verdict::Accept,
+            Self::Radius(client) => client.log_in(user.address(), code).await == Outcome::Accept,
             Self::Http(connection) => {
                 let body = json!({ "otp": code }).to_string();
                 let response = user.send(connection, "/api/v1/totp/verify", Some((JSON, body))).await;

@@ -14,7 +14,7 @@ use postern_platform::SystemClock;
 use postern_testing::Authenticator;
 use postern_web::session::cookies;
 use serde_json::{Value, json};
-use testkit::phone::Phone;
+use testkit::Phone;
 use testkit::process::Process;
 use testkit::smtp::{Inbox, SmtpBehavior, SmtpServer};
 use tokio::time::sleep;

@@ -3,9 +3,9 @@
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
+use crate::Phone;
 use crate::app::TestApp;
 use crate::browser::{Browser, TestResponse};
-use crate::phone::Phone;
 use crate::visit::enrol_totp;
 
 pub const ADA: &str = "ada.byron@example.org";

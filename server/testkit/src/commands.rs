@@ -19,7 +19,7 @@ use postern_platform::{SystemClock, SystemEntropy};
 use postern_sign_in::{SignInOutcome, factors};
 use postern_testing::{Authenticator, InlinePool};
 
-use crate::phone::Phone;
+use crate::Phone;
 use crate::process::Process;
 use crate::redis::RedisServer;
 

@@ -13,12 +13,10 @@ pub mod browser;
 pub mod commands;
 pub mod directory_server;
 pub mod dirsrv;
-pub mod fake_directory;
 pub mod faulty_store;
 pub mod invariants;
 pub mod mfa_api;
 pub mod openapi;
-pub mod phone;
 pub mod portal;
 pub mod postfix;
 pub mod process;
@@ -34,4 +32,4 @@ pub mod smtp;
 pub mod terminal;
 pub mod visit;
 
-pub use postern_testing::{redis, wait};
+pub use postern_testing::{Phone, redis, wait};

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
+use crate::Phone;
 use crate::app::TestApp;
-use crate::phone::Phone;
 use crate::service::{ADA, Service};
 
 /// Creates an API key for [`ADA`].

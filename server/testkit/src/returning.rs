@@ -4,9 +4,9 @@ use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::json;
 
+use crate::Phone;
 use crate::account::{PASSKEY_OFFER, forms};
 use crate::browser::{Browser, TestResponse};
-use crate::phone::Phone;
 use crate::portal::TestPortal;
 use crate::visit::{begin_totp, verify_totp};
 

@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
+use crate::Phone;
 use crate::app::TestApp;
 use crate::browser::{Browser, TestResponse};
-use crate::phone::Phone;
 
 pub const ADDRESS: &str = "ada.byron@example.org";
 

@@ -19,10 +19,10 @@ use postern_testing::Authenticator;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::browser::{Browser, TestResponse};
-use testkit::phone::Phone;
 use testkit::process::{MASTER_KEY, Process};
-use testkit::radius::{RadiusClient, Verdict};
+use testkit::radius::{Outcome, RadiusClient};
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 
@@ -405,7 +405,7 @@ async fn verify_radius(portal: &Installation, secret: &str, accounts: &[Account]
     let client = RadiusClient::connect(portal.process.radius(), secret).await;
     for Account { address, factor, .. } in accounts {
         if let Factor::Totp { uri } = factor {
-            assert_eq!(client.log_in(address, &Phone::scan(uri).code_at(now)).await, Verdict::Accept, "{address}");
+            assert_eq!(client.log_in(address, &Phone::scan(uri).code_at(now)).await, Outcome::Accept, "{address}");
         }
     }
 }

@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 use postern_backup::version_key;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
+use testkit::Phone;
 use testkit::browser::{Browser, TestResponse};
 use testkit::commands::{ADA, Postern};
-use testkit::phone::Phone;
 use testkit::process::{Process, binary};
 use testkit::smtp::{Inbox, SmtpServer};
 

@@ -122,7 +122,7 @@ async fn export_contains_account_data_but_no_secrets() {
     assert_eq!((export.address.as_str(), export.factors.len(), export.devices.len()), (ADA, 3, 1));
     assert_eq!(export.activity.len(), 4);
     let json = serde_json::to_string(&export).expect("JSON");
-    let key = data_encoding::BASE32_NOPAD.encode(&phone.secret);
+    let key = data_encoding::BASE32_NOPAD.encode(&phone.key);
     assert!(!json.contains(&key) && codes.iter().all(|code| !json.contains(&code[..4])));
     assert!(!json.contains(&ada.context.session.handle.to_string()));
 }

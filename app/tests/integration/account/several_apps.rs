@@ -14,7 +14,7 @@ impl Visitor {
     }
 
     async fn enrol_named_totp(&self, name: &str) -> Phone {
-        let phone = Phone::scan(&self.start_named_totp(name).await.done());
+        let phone = Phone::scan(self.start_named_totp(name).await.done().provisioning.uri.expose());
         assert!(self.submit_current_totp(&phone).await.done().confirmed_now);
         self.app.advance(MINUTE);
         phone
@@ -56,7 +56,7 @@ async fn account_can_use_up_to_five_totp_apps_and_remove_them_individually() {
 async fn existing_app_works_while_another_enrolment_is_pending() {
     let app = TestApp::open().await;
     let (ada, first) = with_totp(&app).await;
-    let second = Phone::scan(&ada.start_named_totp("Spare phone").await.done());
+    let second = Phone::scan(ada.start_named_totp("Spare phone").await.done().provisioning.uri.expose());
 
     assert!(!ada.submit_current_totp(&first).await.done().confirmed_now);
 

@@ -60,7 +60,7 @@ async fn account_list_excludes_visitors() {
         .map(|summary| (summary.address.address.as_str(), summary.factors.join(","), summary.sessions))
         .collect();
     assert_eq!(shown, [("Ada@Example.org", "totp".to_owned(), 1), ("zoe@example.org", String::new(), 1)]);
-    assert_eq!(accounts[0].created_at, "2001-09-09T01:46:40Z");
+    assert_eq!(accounts[0].created_at.to_string(), "2001-09-09T01:46:40Z");
 }
 
 #[tokio::test]
@@ -74,7 +74,7 @@ async fn account_is_shown_with_factors_sessions_and_activity_but_no_secret() {
     assert_eq!(view.factors.iter().map(|factor| factor.kind.as_str()).collect::<Vec<_>>(), ["totp"]);
     assert_eq!((view.sessions[0].browser.as_str(), view.sessions[0].network.as_str()), ("Firefox on Linux", CLIENT_IP));
     assert_eq!(view.activity.iter().map(|event| event.what.as_str()).collect::<Vec<_>>(), ["Enrolled", "AccountMade"]);
-    let key = data_encoding::BASE32_NOPAD.encode(&phone.secret);
+    let key = data_encoding::BASE32_NOPAD.encode(&phone.key);
     assert!(!format!("{view:?}").contains(&key));
 
     app.advance(Duration::from_hours(1));

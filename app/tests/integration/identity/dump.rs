@@ -21,12 +21,12 @@ impl LeakDetector {
     }
 
     fn secret(&mut self, phone: &Phone) {
-        let base32 = BASE32.encode(&phone.secret);
+        let base32 = BASE32.encode(&phone.key);
         self.text("a secret in base32", base32.trim_end_matches('='));
-        for encoded in [HEXLOWER, HEXUPPER, BASE64, BASE64URL_NOPAD].map(|encoding| encoding.encode(&phone.secret)) {
+        for encoded in [HEXLOWER, HEXUPPER, BASE64, BASE64URL_NOPAD].map(|encoding| encoding.encode(&phone.key)) {
             self.sensitive.push(("an encoded secret".to_owned(), encoded.into_bytes()));
         }
-        self.sensitive.push(("a secret".to_owned(), phone.secret.clone()));
+        self.sensitive.push(("a secret".to_owned(), phone.key.clone()));
     }
 
     fn assert_no_leak(&self, step: &str) {

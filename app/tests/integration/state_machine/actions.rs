@@ -325,7 +325,7 @@ impl Model {
                     .totp
                     .begin_named_enrolment(context, factor::totp::Setting::default(), None, Some("Phone"))
                     .await;
-                let phone = Phone::scan(&accepted(enrolment)?);
+                let phone = Phone::scan(accepted(enrolment)?.provisioning.uri.expose());
                 self.enrolling = Some(context.session.handle);
                 if action == Action::BeginTotp {
                     return Some(());

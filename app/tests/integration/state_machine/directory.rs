@@ -26,7 +26,7 @@ impl Directory {
     /// Connects a directory that contains one unrelated entry, so that no search of it returns an empty result.
     pub fn connect(app: &TestApp) -> Self {
         let entries = FakeDirectory::default();
-        entries.connect(app, FakeDirectory::settings(&[MAPPED_GROUP]));
+        entries.serve(&app.portal.organisation.directory, FakeDirectory::settings(&[MAPPED_GROUP]));
         entries.add(FakeDirectory::entry("bystander", "bystander@example.org", &[]));
         Self { entries, followed: None }
     }

@@ -41,7 +41,7 @@ async fn attacker_with_a_store_dump_and_the_master_key_cannot_read_user_data() {
     for (label, sensitive) in [
         ("the API secret", service.secret.as_bytes()),
         ("the API secret's bytes", &secret),
-        ("a TOTP secret", phone.secret()),
+        ("a TOTP secret", phone.key.as_slice()),
         ("a label", b"Byron"),
         ("a user's name", b"byron"),
         ("a user", phone.id.to_string().as_bytes()),

@@ -8,12 +8,12 @@ use postern_testing::{Authenticator, U2fToken};
 use serde_json::json;
 
 use crate::harness::{ResultExt, TestApp};
-use crate::mfa_api::setup::{ADA, MINUTE, Phone, SHOP, SharedRefusal, TestApiKey};
+use crate::mfa_api::setup::{ADA, MINUTE, SHOP, SharedRefusal, TestApiKey, TotpUser};
 
 /// An API key with one TOTP, one WebAuthn and one U2F user, plus its exported data.
 struct ExportedApiKey {
     service: TestApiKey,
-    phone: Phone,
+    phone: TotpUser,
     key: (SubjectId, Authenticator),
     token: (SubjectId, U2fToken),
     api_key: PortableApiKey,

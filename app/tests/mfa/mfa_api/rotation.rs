@@ -7,7 +7,7 @@ use postern_mfa_api::{MfaApiRefusal, Rotation, UseCaseError};
 use postern_testing::Authenticator;
 
 use crate::harness::{ResultExt, TestApp, network};
-use crate::mfa_api::setup::{ADA, MINUTE, Phone, SHOP, SharedRefusal, TestApiKey};
+use crate::mfa_api::setup::{ADA, MINUTE, SHOP, SharedRefusal, TestApiKey, TotpUser};
 
 /// Returns the IDs of the encryption keys used by user and credential records.
 pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
@@ -17,7 +17,7 @@ pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
 }
 
 /// Returns an API key with three users, a rotation target, and the users' authenticators.
-pub async fn fixture() -> (TestApiKey, TestApiKey, Vec<Phone>, (SubjectId, Authenticator)) {
+pub async fn fixture() -> (TestApiKey, TestApiKey, Vec<TotpUser>, (SubjectId, Authenticator)) {
     let old = TestApiKey::start().await;
     let new = old.app.service(ADA).await;
     let phones = vec![old.totp_user().await, old.totp_user().await];
@@ -26,7 +26,7 @@ pub async fn fixture() -> (TestApiKey, TestApiKey, Vec<Phone>, (SubjectId, Authe
     (old, new, phones, (id, key))
 }
 
-pub async fn assert_users_work(service: &TestApiKey, phones: &[Phone], (id, key): (SubjectId, &mut Authenticator)) {
+pub async fn assert_users_work(service: &TestApiKey, phones: &[TotpUser], (id, key): (SubjectId, &mut Authenticator)) {
     service.app.advance(MINUTE);
     for phone in phones {
         service.verify(&phone.id, &phone.code(service.app.now())).await.done();

@@ -12,7 +12,7 @@ use postern_mfa_api::{MfaApiRefusal, Result, Rotation, UseCaseError};
 use postern_testing::SeededEntropy;
 
 use crate::harness::{TestApp, network};
-use crate::mfa_api::setup::{ADA, Phone, TestApiKey};
+use crate::mfa_api::setup::{ADA, TestApiKey, TotpUser};
 
 const STEP: Duration = Duration::from_secs(30);
 const STEPS: usize = 24;
@@ -28,7 +28,7 @@ struct Model {
     api_keys: Vec<TestApiKey>,
     /// Index of the API key that currently owns the users.
     owner: usize,
-    users: Vec<Phone>,
+    users: Vec<TotpUser>,
     accepted: BTreeSet<(String, String)>,
     /// Index of the disabled API key. Limited to one, since disabling both source and target would lose the users.
     disabled: Option<usize>,

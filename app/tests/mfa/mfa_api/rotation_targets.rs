@@ -11,7 +11,7 @@ use postern_mfa_api::{Initiator, MfaApiRefusal, Result, Rotation, UseCaseError};
 use crate::harness::accounts::BOB;
 use crate::harness::{Interleaved, Options, ResultExt, TestApp};
 use crate::mfa_api::rotation::{assert_users_work, fixture, key_ids};
-use crate::mfa_api::setup::{ADA, MINUTE, Phone, SHOP, SharedRefusal, TestApiKey, handle};
+use crate::mfa_api::setup::{ADA, MINUTE, SHOP, SharedRefusal, TestApiKey, TotpUser, handle};
 
 /// Runs a rotation with a store that fails after `calls` calls. Returns whether it completed.
 async fn interrupt_rotation(old: &TestApiKey, new: &TestApiKey, calls: u64) -> bool {
@@ -359,7 +359,7 @@ async fn totp_enrolment_that_succeeds_during_an_api_key_rotation_is_not_lost() {
         rotated.done();
         match started {
             Ok(started) => {
-                let phone = Phone::scan(&started);
+                let phone = TotpUser::scan(&started);
                 new.verify(&phone.id, &phone.code(app.now())).await.done();
             }
             Err(UseCaseError::Refused(refusal)) => {

@@ -1,18 +1,20 @@
 //! Fixtures for the MFA API.
 
+use std::ops::Deref;
 use std::time::Duration;
 
 use postern_core::factor::passkey::{
     AuthenticationResponse, AuthenticatorSelection, RegistrationResponse, RelyingParty, Requirement,
 };
 use postern_core::factor::totp::Setting;
-use postern_core::model::{PasskeyError, Refusal, Secret, SubjectId, Timestamp};
+use postern_core::model::{PasskeyError, Refusal, SubjectId};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{
     ApiCredentials, AuthenticatedKey, CeremonyParams, CredentialId, Initiator, LoginKind, LoginParams, MfaApiRefusal,
     Result, Rotation, TotpEnrolment,
 };
 use postern_testing::Authenticator;
+use postern_testing::Phone;
 use serde_json::Value;
 
 use crate::harness::{ResultExt, TestApp, address, network};
@@ -72,9 +74,9 @@ impl TestApiKey {
     }
 
     /// Creates a user with a confirmed TOTP enrolment.
-    pub async fn totp_user(&self) -> Phone {
+    pub async fn totp_user(&self) -> TotpUser {
         let enrolment = self.start_totp().await;
-        let phone = Phone::scan(&enrolment);
+        let phone = TotpUser::scan(&enrolment);
         self.verify(&phone.id, &phone.code(self.app.now())).await.done();
         phone
     }
@@ -180,43 +182,24 @@ pub fn passkey_alone(origin: &str) -> LoginParams {
     LoginParams { rp: relying_party(origin), user: None, user_verification: Requirement::Preferred }
 }
 
-/// A simulated authenticator app holding one TOTP secret.
+/// A user of a service, with their authenticator app.
 #[derive(Clone)]
-pub struct Phone {
+pub struct TotpUser {
     pub id: SubjectId,
-    secret: Vec<u8>,
+    phone: Phone,
 }
 
-impl Phone {
+impl TotpUser {
     pub fn scan(enrolment: &TotpEnrolment) -> Self {
-        let secret =
-            data_encoding::BASE32_NOPAD.decode(enrolment.provisioning.key.expose().as_bytes()).expect("base32");
-        Self { id: enrolment.id, secret }
-    }
-
-    pub fn secret(&self) -> &[u8] {
-        &self.secret
-    }
-
-    pub fn code(&self, at: Timestamp) -> String {
-        let secret = Secret::new(self.secret.clone());
-        let state = postern_core::factor::totp::State::new(Setting::default(), secret, String::new());
-        state.code_at(at).expose().clone()
-    }
-
-    /// Returns a code that is invalid at the given time.
-    pub fn wrong_code(&self, at: Timestamp) -> String {
-        let near: Vec<String> = [-30, 0, 30].map(|secs| self.code(Timestamp::from_secs(secs + secs_of(at)))).into();
-        ["000000", "111111", "222222", "333333"]
-            .into_iter()
-            .find(|code| !near.iter().any(|near| near == code))
-            .expect("one")
-            .to_owned()
+        Self { id: enrolment.id, phone: Phone::scan(enrolment.provisioning.uri.expose()) }
     }
 }
 
-fn secs_of(at: Timestamp) -> i64 {
-    i64::try_from(at.unix_secs()).expect("a time")
+impl Deref for TotpUser {
+    type Target = Phone;
+    fn deref(&self) -> &Phone {
+        &self.phone
+    }
 }
 
 /// Unwraps the refusals that the MFA API shares with the portal.

@@ -8,14 +8,14 @@ use postern_core::model::{NextAttempt, Refusal, RequestField, SubjectId};
 use postern_mfa_api::UseCaseError;
 
 use crate::harness::{ResultExt, TestApp};
-use crate::mfa_api::setup::{ADA, MINUTE, Phone, SharedRefusal, TestApiKey};
+use crate::mfa_api::setup::{ADA, MINUTE, SharedRefusal, TestApiKey, TotpUser};
 
 const STEP: Duration = Duration::from_secs(30);
 
 #[tokio::test]
 async fn first_totp_code_confirms_enrolment_and_is_single_use() {
     let service = TestApiKey::start().await;
-    let phone = Phone::scan(&service.start_totp().await);
+    let phone = TotpUser::scan(&service.start_totp().await);
     let code = phone.code(service.app.now());
 
     service.verify(&phone.id, &code).await.done();
@@ -29,7 +29,7 @@ async fn first_totp_code_confirms_enrolment_and_is_single_use() {
 #[tokio::test]
 async fn totp_verification_works_when_usage_statistics_cannot_be_updated() {
     let service = TestApiKey::start().await;
-    let phone = Phone::scan(&service.start_totp().await);
+    let phone = TotpUser::scan(&service.start_totp().await);
     service.app.store.set_tallies_down(true);
 
     let wrong = phone.wrong_code(service.app.now());
@@ -53,9 +53,9 @@ async fn only_one_of_many_concurrent_requests_with_the_same_totp_code_succeeds()
 #[tokio::test]
 async fn totp_secret_expires_after_a_day_unless_confirmed() {
     let service = TestApiKey::start().await;
-    let left = Phone::scan(&service.start_totp().await);
+    let left = TotpUser::scan(&service.start_totp().await);
     let confirmed = service.totp_user().await;
-    let late = Phone::scan(&service.start_totp().await);
+    let late = TotpUser::scan(&service.start_totp().await);
 
     service.app.advance(Duration::from_mins(24 * 60 - 1));
     service.verify(&late.id, &late.code(service.app.now())).await.done();
@@ -160,7 +160,7 @@ async fn default_totp_labels_differ_between_users() {
 }
 
 /// Submits wrong codes, waiting out each backoff. Returns the last backoff.
-async fn submit_wrong_codes(service: &TestApiKey, phone: &Phone, count: u32) -> Duration {
+async fn submit_wrong_codes(service: &TestApiKey, phone: &TotpUser, count: u32) -> Duration {
     let mut wait = Duration::ZERO;
     for _ in 0..count {
         let wrong = phone.wrong_code(service.app.now());

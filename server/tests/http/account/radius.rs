@@ -6,13 +6,13 @@ use postern_core::model::FAILURES_FOR_LOCKOUT;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::json;
+use testkit::Phone;
 use testkit::account::{
     ADA, GRACE, Owner, codes_sent_to, emailed_link, forms, new_recovery_codes, signed_in, wait_for_code,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::phone::Phone;
-use testkit::radius::{RadiusClient, Verdict};
+use testkit::radius::{Outcome, RadiusClient};
 use testkit::visit::enrol_totp;
 
 use crate::sign_in::step_up::{STALE_SECS, add_key};
@@ -53,7 +53,7 @@ async fn follow_remedy(browser: &mut Browser, page: &TestResponse) -> TestRespon
 async fn guess(app: &TestApp, client: &RadiusClient, owner: &Owner, times: usize) {
     for _ in 0..times {
         app.advance(lockout::BACK_OFF.max_wait.as_secs());
-        assert_eq!(client.log_in(ADA, &owner.phone.wrong_code_at(app.unix_time())).await, Verdict::Reject);
+        assert_eq!(client.log_in(ADA, &owner.phone.wrong_code_at(app.unix_time())).await, Outcome::Reject);
     }
 }
 
@@ -67,7 +67,7 @@ async fn tile_says_how_to_connect_only_to_those_who_are_admitted() {
     let page = open_tile(&mut ada.browser, "How to connect").await;
     assert!(page.text().contains("enter a new code") && !page.has_form(UNLOCK), "{}", page.text());
     let user_name = &page.texts("main dd code")[0];
-    assert_eq!(client.log_in(user_name, &ada.next_code(&app)).await, Verdict::Accept);
+    assert_eq!(client.log_in(user_name, &ada.next_code(&app)).await, Outcome::Accept);
 
     let url = ada.browser.open("/account").await.attribute(".tile", "href").expect("a tile");
     let page = signed_in(&app, GRACE).await.open(&url).await;
@@ -116,7 +116,7 @@ async fn tile_leads_to_an_email_code_if_the_address_is_not_proved() {
     let sent = browser.submit(&step_up, forms::STEP_UP_SEND, &[]).await;
     let code = wait_for_code(&app, GRACE, before).await;
     browser.submit(&sent, forms::STEP_UP_CHECK, &[("code", &code)]).await.page(200, HEADING);
-    assert_eq!(client.log_in(GRACE, &phone.code_at(app.unix_time())).await, Verdict::Accept);
+    assert_eq!(client.log_in(GRACE, &phone.code_at(app.unix_time())).await, Outcome::Accept);
 }
 
 #[tokio::test]
@@ -134,13 +134,13 @@ async fn owner_unlocks_an_application_after_a_step_up() {
     let step_up = ada.browser.submit(&page, UNLOCK, &[]).await;
     step_up.page(200, "Confirm it’s you");
     assert_eq!(step_up.texts("main dd")[1..], ["VPN"]);
-    assert_eq!(client.log_in(ADA, &ada.next_code(&app)).await, Verdict::Reject);
+    assert_eq!(client.log_in(ADA, &ada.next_code(&app)).await, Outcome::Reject);
 
     let code = ada.next_code(&app);
     let page = ada.browser.submit(&step_up, forms::STEP_UP, &[("code", &code)]).await;
     page.page(200, HEADING);
     assert!(page.text().contains("VPN is unlocked.") && !page.has_form(UNLOCK), "{}", page.text());
-    assert_eq!(client.log_in(ADA, &ada.next_code(&app)).await, Verdict::Accept);
+    assert_eq!(client.log_in(ADA, &ada.next_code(&app)).await, Outcome::Accept);
 
     let activity = ada.browser.open("/account/activity").await.text();
     for event in ["Locked after too many wrong codes: VPN", "Unlocked: VPN", "Account created"] {
@@ -153,8 +153,8 @@ async fn activity_and_export_say_why_an_attempt_was_refused() {
     let (app, client) = portal().await;
     let mut ada = Owner::sign_up(&app, ADA).await;
     let code = ada.next_code(&app);
-    assert_eq!(client.log_in(ADA, &code).await, Verdict::Accept);
-    assert_eq!(client.log_in(ADA, &code).await, Verdict::Reject);
+    assert_eq!(client.log_in(ADA, &code).await, Outcome::Accept);
+    assert_eq!(client.log_in(ADA, &code).await, Outcome::Reject);
 
     let activity = ada.browser.open("/account/activity").await.text();
     for event in ["Code accepted for VPN", "Refused for VPN: the code was used before"] {

@@ -159,7 +159,7 @@ async fn removing_the_method_of_this_session_is_confirmed_on_the_sign_in_page() 
     let app = TestApp::open(Backend::Embedded).await;
     let mut owner = Owner::sign_up(&app, ADA).await;
     let enrolment = owner.browser.api_post("/hotp", json!({})).await.expect(201);
-    let token = testkit::phone::Phone::scan(enrolment["uri"].as_str().expect("a link"));
+    let token = testkit::Phone::scan(enrolment["uri"].as_str().expect("a link"));
     owner.browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await.expect(200);
     app.advance(30);
     let mut browser = owner.sign_in_again(&app, ADA).await;
@@ -235,7 +235,7 @@ async fn guide_sends_nobody_to_an_administrator_for_a_token_that_they_added_them
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = signed_in(&app, ADA).await;
     let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
-    let token = testkit::phone::Phone::scan(enrolment["uri"].as_str().expect("a link"));
+    let token = testkit::Phone::scan(enrolment["uri"].as_str().expect("a link"));
     browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await.expect(200);
 
     let advice = browser.open(LOST).await.texts("#add > p");

@@ -4,10 +4,10 @@ use data_encoding::{BASE64, BASE64URL_NOPAD};
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::raw;
 use testkit::mfa_api::{begin_totp, service, validate_path};
-use testkit::phone::Phone;
 use testkit::service::{ADA, SHOP, Service, headers};
 
 use crate::mfa_api::webauthn::{begin, finish};

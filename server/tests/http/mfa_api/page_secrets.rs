@@ -3,11 +3,11 @@
 use reqwest::Method;
 use reqwest::header::CONTENT_TYPE;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::account::ADA;
 use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::process::Process;
 use testkit::smtp::SmtpServer;
 use testkit::visit::visitor;

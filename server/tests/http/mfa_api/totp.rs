@@ -2,10 +2,10 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::app::TestApp;
 use testkit::mfa_api::{begin_totp, service, service_for, totp_user, validate_path};
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::service::ADA;
 
 use crate::mfa_api::page::verified_visitor;
@@ -170,7 +170,7 @@ on_each_store! {
             service.post(&validate_path(&user), json!({ "code": wrong })).await.problem(401, "wrong");
         }
 
-        let until = postern_core::model::Timestamp::from_secs(app.unix_time().cast_signed() + 30 * 60).rfc3339();
+        let until = postern_core::model::Timestamp::from_secs(app.unix_time().cast_signed() + 30 * 60).to_string();
         let locked_out = json!({ "users": [{ "uuid": user, "wrongCodes": 50, "waitsUntil": until }] });
         assert_eq!(service.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), locked_out);
         assert_eq!(other.call(Method::GET, "/totp/waiting", Value::Null).await.expect(200), empty_list);

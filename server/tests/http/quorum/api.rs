@@ -6,11 +6,11 @@ use std::sync::Arc;
 use data_encoding::{BASE32_NOPAD, BASE64URL_NOPAD};
 use reqwest::Method;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::faulty_store::{FailureMode, FaultyStore};
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::portal::TestPortal;
 use tokio::task::JoinSet;
 

@@ -7,12 +7,12 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use strum::VariantArray;
 use tempfile::NamedTempFile;
+use testkit::Phone;
 use testkit::account::{ADA, GRACE, emailed_link, forms, new_recovery_codes, pass_email_step, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::mfa_api::{allow_email, send_email_code};
-use testkit::phone::Phone;
-use testkit::radius::{RadiusClient, Verdict};
+use testkit::radius::{Outcome, RadiusClient};
 use testkit::service::Service;
 use testkit::visit::enrol_totp;
 
@@ -237,7 +237,7 @@ impl Credentials {
                 completes_sign_in(browser, forms::TOTP, &next_code(app, &self.phone)).await
             }
             CredentialKind::RadiusCode => {
-                self.radius.log_in(self.address, &next_code(app, &self.phone)).await == Verdict::Accept
+                self.radius.log_in(self.address, &next_code(app, &self.phone)).await == Outcome::Accept
             }
             CredentialKind::RecoveryCode => {
                 let browser = self.after_email_step(app.browser()).await;

@@ -6,11 +6,11 @@ use postern_core::model::Role;
 use postern_directory::{Entry, Outcome};
 use postern_management::DirectoryRequest;
 use postern_testing::Authenticator;
+use postern_testing::directory::{FakeDirectory, entry};
 use strum::VariantArray;
 use testkit::account::{ADA, SECURITY, codes_sent_to, emailed_link, factor_id, forms, signed_in, wait_for_code};
 use testkit::app::TestApp;
 use testkit::browser::Browser;
-use testkit::fake_directory::{FakeDirectory, entry};
 
 use super::credentials::{Credentials, RECOVER};
 use crate::sign_in::step_up::add_key;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use testkit::Phone;
 use testkit::account::{
     ADA, Owner, PASSKEY_OFFER, completes_sign_in, forms, is_signed_in, pass_totp_step, pending_sign_in,
     request_sign_in_code, session_count, wait_for_code, wait_for_emails,
@@ -11,7 +12,6 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::faulty_store::{FailureMode, FaultyStore};
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::portal::TestPortal;
 use testkit::redis::RedisServer;
 use testkit::visit::{begin_totp, verify_totp};

@@ -3,10 +3,10 @@
 use postern_core::model::Language;
 use postern_identity::admission::Invitee;
 use postern_web::ui::path::Page;
+use testkit::Phone;
 use testkit::account::{ADA, GRACE, emailed_link, forms, is_signed_in, signed_in, wait_for_code, wait_for_emails};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
-use testkit::phone::Phone;
 use testkit::visit::{begin_totp, forms::CHECK_TOTP, level};
 
 const ACCEPT: &str = "/forms/invitation";

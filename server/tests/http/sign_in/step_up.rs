@@ -3,6 +3,7 @@
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::account::{
     ADA, GRACE, Owner, codes_sent_to, factor_id, factors, forms, open_rename_page, session_count, signed_in,
     wait_for_code, wait_for_emails,
@@ -10,7 +11,6 @@ use testkit::account::{
 use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
-use testkit::phone::Phone;
 
 /// One second past the step-up window.
 pub const STALE_SECS: u64 = 601;

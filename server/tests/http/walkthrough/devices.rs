@@ -1,8 +1,8 @@
 //! The demo's inbox and authenticator beside the forms, and the walkthrough's explanation of codes.
 
+use testkit::Phone;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::phone::Phone;
 use testkit::visit::{ADDRESS, forms, visitor};
 
 /// Returns the code in the demo panel.

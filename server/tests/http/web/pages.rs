@@ -1,10 +1,10 @@
 //! Rendered pages: no inline code or hydration, flash messages, and demo mode.
 
 use serde_json::json;
+use testkit::Phone;
 use testkit::app::TestApp;
 use testkit::browser::TestResponse;
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::visit::{ADDRESS, begin_totp, enrol_totp, forms, verify_address, visitor};
 
 /// Inline event handler attributes.

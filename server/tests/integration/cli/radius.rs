@@ -5,7 +5,7 @@ use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use serde_json::Value;
 use testkit::commands::Postern;
-use testkit::radius::{RadiusClient, Verdict};
+use testkit::radius::{Outcome, RadiusClient};
 
 use super::stored_apps::expect;
 
@@ -106,7 +106,7 @@ async fn locked_application_is_shown_and_diagnosed_until_the_account_is_unblocke
     for now in (SystemClock.now().unix_secs()..).step_by(LONGER_THAN_ANY_BACKOFF_SECS).take(FAILURES_FOR_LOCKOUT) {
         postern.process.set_clock(now);
         // Ada's codes have six digits.
-        assert_eq!(client.log_in("ada", "00000000").await, Verdict::Reject);
+        assert_eq!(client.log_in("ada", "00000000").await, Outcome::Reject);
     }
 
     let remedy = " accounts unlock ";

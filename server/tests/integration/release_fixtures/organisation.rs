@@ -13,7 +13,7 @@
 use reqwest::Method;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use testkit::phone::Phone;
+use testkit::Phone;
 
 use super::{Installation, Key, text};
 

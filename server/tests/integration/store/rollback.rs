@@ -3,13 +3,13 @@
 use postern_admin::checks::Check;
 use reqwest::Method;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::commands::{ADA, Postern};
 use testkit::mfa_api::{service, totp_user};
-use testkit::phone::Phone;
 use testkit::process::Process;
-use testkit::radius::{RadiusClient, Verdict};
+use testkit::radius::{Outcome, RadiusClient};
 use testkit::redis::RedisServer;
 use testkit::wait::until;
 
@@ -89,7 +89,7 @@ mod slow {
         later.process.set("POSTERN_REDIS_URL", &postern.redis.as_ref().expect("a portal over Redis").url());
         let later = later.running();
         let closed_client = RadiusClient::connect(postern.process.radius(), secret).await;
-        closed_client.send(&closed_client.status_request()).await;
+        closed_client.send(&RadiusClient::status_request()).await;
         for process in [&postern.process, &later.process] {
             for path in ENTRANCES {
                 assert_eq!(status(process, path).await, 503, "{path}");
@@ -105,7 +105,7 @@ mod slow {
             until("the portal opens", async || status(process, "/sign-in").await == 200).await;
         }
         let client = RadiusClient::connect(postern.process.radius(), secret).await;
-        assert_eq!(client.exchange(&client.status_request()).await.verdict, Verdict::Accept);
+        assert_eq!(client.status().await, Outcome::Accept);
         closed_client.assert_no_response();
     }
 

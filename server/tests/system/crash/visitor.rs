@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use reqwest::Method;
 use reqwest::header::HeaderName;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::browser::{Browser, TestResponse};
-use testkit::phone::Phone;
 
 /// The number of HOTP codes that each visitor uses under load, excluding the post-crash checks.
 const CODES_PER_VISITOR: usize = 12;

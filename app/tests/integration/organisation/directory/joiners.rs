@@ -61,7 +61,10 @@ async fn joiner_is_invited_once_and_has_the_name_and_the_groups_of_the_entry() {
 async fn joiner_cannot_sign_in_until_an_invitation_is_sent_although_sign_up_is_open() {
     let app = TestApp::open().await;
     let directory = FakeDirectory::default();
-    directory.connect(&app, DirectorySettings { invites: false, ..FakeDirectory::settings(&["staff"]) });
+    directory.serve(
+        &app.portal.organisation.directory,
+        DirectorySettings { invites: false, ..FakeDirectory::settings(&["staff"]) },
+    );
     directory.add(FakeDirectory::entry("ada", ADA, &["staff"]));
     app.confirm_directory().await;
     assert!(app.emails().await.is_empty());

@@ -186,7 +186,7 @@ async fn both_marks_survive_a_restore() {
     app.portal.maintenance.rebuild_if_needed().await.done();
     assert_eq!(app.portal.admin.accounts().enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
 
-    directory.connect(&app, FakeDirectory::settings(&GROUPS));
+    directory.serve(&app.portal.organisation.directory, FakeDirectory::settings(&GROUPS));
     set_disabled(&app, &directory, "ada", false).await;
     set_disabled(&app, &directory, "bob", false).await;
     assert_eq!([is_disabled(&app, ADA).await, is_disabled(&app, BOB).await], [true, false]);

@@ -24,7 +24,7 @@ const GROUPS: [&str; 3] = ["staff", "finance", "research"];
 /// Connects an empty directory.
 fn connect(app: &TestApp) -> FakeDirectory {
     let directory = FakeDirectory::default();
-    directory.connect(app, FakeDirectory::settings(&GROUPS));
+    directory.serve(&app.portal.organisation.directory, FakeDirectory::settings(&GROUPS));
     directory
 }
 

@@ -93,6 +93,6 @@ async fn export_has_the_entry_of_the_directory() {
     let directory = follow_ada_and_bob(&app).await;
     propose(&app, &directory, PROPOSED).await;
     let link = app.portal.accounts.export(&ada.signed_in()).await.done().directory.expect("a link");
-    assert_eq!(link.dn, "uid=ada,ou=people,dc=example,dc=org");
+    assert_eq!(link.dn, "uid=ada,ou=people,dc=example,dc=com");
     assert_eq!(link.proposed_address.expect("a proposal").address, PROPOSED);
 }

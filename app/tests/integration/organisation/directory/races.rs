@@ -65,7 +65,7 @@ async fn assert_next_run_completes(app: &TestApp) {
 async fn run_keeps_out_those_of_every_instance_until_it_ends() {
     let (app, directory, run) = during_first_run().await;
     let other = app.second_instance().await;
-    directory.connect(&other, FakeDirectory::settings(&GROUPS));
+    directory.serve(&other.portal.organisation.directory, FakeDirectory::settings(&GROUPS));
     assert_eq!(
         other.portal.organisation.management.directory().run(DirectoryRequest::Sync).await.refusal(),
         ManagementRefusal::DirectoryBusy

@@ -47,7 +47,7 @@ async fn connection_test_counts_entries_and_members_and_makes_no_plan() {
 async fn instances_share_the_schedule_and_previews_do_not_put_it_off() {
     let app = TestApp::open().await;
     let other = app.second_instance().await;
-    follow_ada_and_bob(&app).await.connect(&other, FakeDirectory::settings(&GROUPS));
+    follow_ada_and_bob(&app).await.serve(&other.portal.organisation.directory, FakeDirectory::settings(&GROUPS));
 
     app.advance_to_just_before(FakeDirectory::EVERY);
     app.run_directory(DirectoryRequest::Preview).await;

@@ -12,7 +12,10 @@ use crate::harness::{FakeDirectory, ResultExt, TestApp};
 
 async fn add_bob_without_invitation(app: &TestApp) {
     let directory = FakeDirectory::default();
-    directory.connect(app, DirectorySettings { invites: false, ..FakeDirectory::settings(&GROUPS) });
+    directory.serve(
+        &app.portal.organisation.directory,
+        DirectorySettings { invites: false, ..FakeDirectory::settings(&GROUPS) },
+    );
     directory.add(FakeDirectory::entry("bob", BOB, &["staff"]));
     app.confirm_directory().await;
 }
@@ -64,7 +67,7 @@ async fn only_the_groups_from_the_directory_are_marked_and_skipped() {
     assert_eq!(account(&app, BOB).await.directory.expect("a link").groups, std::slice::from_ref(&staff));
     let groups = admin.groups().list().await.done();
     let dn_of = |name: &str| groups.iter().find(|group| group.name == name).expect("a group").directory_dn.as_deref();
-    assert_eq!((dn_of("local"), dn_of("staff")), (None, Some("cn=staff,ou=groups,dc=example,dc=org")));
+    assert_eq!((dn_of("local"), dn_of("staff")), (None, Some("cn=staff,ou=groups,dc=example,dc=com")));
     assert_eq!(apply(&app, AccountAction::RemoveGroup, Some(&staff)).await, Some(Skip::GroupFromDirectory));
     assert_eq!(apply(&app, AccountAction::RemoveGroup, Some(&local)).await, None);
 }

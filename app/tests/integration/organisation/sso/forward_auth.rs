@@ -259,7 +259,7 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
         ForwardAuthRefusal::SignIn(CookieState::Several)
     );
 
-    app.advance(Duration::from_secs(phone.setting.period));
+    app.advance(Duration::from_secs(phone.period));
     let other_session = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.accounts.end_other_sessions(&other_session.signed_in()).await.done();
     assert_eq!(refusal(&gate, CODE_HOST_URL, &[&gate_cookie]).await, ForwardAuthRefusal::SignIn(CookieState::Invalid));

@@ -18,10 +18,10 @@ async fn totp_codes_are_accepted_for_all_algorithms_digits_and_periods() {
                 let setting = Setting::validate(Some(algorithm), Some(digits), Some(period)).expect("a setting");
                 let ada = app.visitor().await;
                 let enrolment = ada.try_start_totp(setting).await.done();
-                let phone = Phone::scan(&enrolment);
+                let phone = Phone::scan(enrolment.provisioning.uri.expose());
 
                 for _ in 0..3 {
-                    let code = otp::code(algorithm, digits.into(), &phone.secret, app.now().unix_secs() / period);
+                    let code = otp::code(algorithm, digits.into(), &phone.key, app.now().unix_secs() / period);
                     assert_eq!(code.len(), usize::from(digits));
                     assert_eq!(code, phone.code(app.now()), "{setting:?}");
                     ada.submit_totp(&code).await.done();

@@ -57,7 +57,7 @@ async fn visitor_can_finish_totp_enrolment_until_the_session_expires() {
     assert_eq!(enrolment.expires_at, ada.context.session.expires_at);
 
     app.advance(MINUTE * 54);
-    ada.submit_current_totp(&Phone::scan(&enrolment)).await.done();
+    ada.submit_current_totp(&Phone::scan(enrolment.provisioning.uri.expose())).await.done();
 }
 
 #[tokio::test]
@@ -77,7 +77,7 @@ async fn pending_enrolment_expires_after_an_hour() {
     let ada = app.account(ADA).await;
     let enrolment = ada.try_start_totp(Setting::default()).await.done();
     assert_eq!(enrolment.expires_at, app.now() + HOUR);
-    let phone = Phone::scan(&enrolment);
+    let phone = Phone::scan(enrolment.provisioning.uri.expose());
 
     app.clock.set(enrolment.expires_at - Duration::from_millis(1));
     ada.fail_totp(&phone).await;
@@ -120,7 +120,7 @@ async fn restarting_enrolment_replaces_unconfirmed_secret() {
     let ada = app.visitor().await;
     let first = ada.start_totp().await;
     let second = ada.start_totp().await;
-    assert_ne!(first.secret, second.secret);
+    assert_ne!(first.key, second.key);
     assert!(matches!(ada.submit_current_totp(&first).await.refusal(), Refusal::Wrong { .. }));
     ada.submit_current_totp(&second).await.done();
 }
@@ -157,7 +157,9 @@ async fn only_one_request_succeeds_if_an_enrolment_is_confirmed_and_restarted_co
 
         app.advance(Duration::from_secs(30));
         match (started, confirmed) {
-            (Ok(enrolment), Err(_)) => ada.submit_current_totp(&Phone::scan(&enrolment)).await.done(),
+            (Ok(enrolment), Err(_)) => {
+                ada.submit_current_totp(&Phone::scan(enrolment.provisioning.uri.expose())).await.done()
+            }
             (Err(_), Ok(_)) => ada.submit_current_totp(&old).await.done(),
             (started, confirmed) => panic!("{started:?} and {confirmed:?}"),
         };
@@ -170,8 +172,8 @@ async fn totp_secret_is_as_long_as_the_output_of_the_chosen_hash_algorithm() {
     for (algorithm, bytes) in [("SHA1", 20), ("SHA256", 32), ("SHA512", 64)] {
         let setting = Setting::validate(Some(algorithm), None, None).expect("a setting");
         let phone = app.visitor().await.start_totp_with(setting).await;
-        assert_eq!(phone.secret.len(), bytes, "{algorithm}");
-        assert!(phone.secret.iter().any(|byte| *byte != phone.secret[0]), "random");
+        assert_eq!(phone.key.len(), bytes, "{algorithm}");
+        assert!(phone.key.iter().any(|byte| *byte != phone.key[0]), "random");
     }
 }
 
@@ -279,5 +281,5 @@ async fn removing_totp_downgrades_the_session_to_single_factor() {
     assert_eq!(app.portal.totp.remove(&ada.context).await.refusal(), Refusal::NotEnrolled);
 
     let fresh = ada.start_totp().await;
-    assert_ne!(fresh.secret, phone.secret);
+    assert_ne!(fresh.key, phone.key);
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::factor::totp::{Algorithm, Setting};
+use postern_core::factor::totp::Setting;
 use postern_core::model::Hint;
 
 use crate::harness::{Phone, TestApp};
@@ -13,7 +13,7 @@ fn sha256_8_60() -> Setting {
 
 /// Returns a copy of `phone` that uses the default algorithm, digits and period.
 fn with_defaults(phone: &Phone) -> Phone {
-    Phone { setting: Setting { algorithm: Algorithm::SHA1, digits: 6, period: 30 }, ..phone.clone() }
+    Phone::scan(&format!("otpauth://totp/?secret={}", phone.secret()))
 }
 
 #[tokio::test]

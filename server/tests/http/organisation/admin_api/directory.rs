@@ -2,11 +2,11 @@
 
 use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
+use postern_testing::directory::{FakeDirectory, entry};
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
-use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::prometheus::Scrape;
 use testkit::wait::until;
 

@@ -4,10 +4,10 @@ use postern_core::model::Role;
 use postern_directory::{Entry, ReadError, ReadErrorKind};
 use postern_identity::people::LifecycleState;
 use postern_management::DirectoryRequest;
+use postern_testing::directory::{FakeDirectory, entry};
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::wait;
 
 use crate::organisation::admin_api::roles::{sign_in_admin, submit_with_key};

@@ -6,7 +6,7 @@ use postern_core::model::{FAILURES_FOR_LOCKOUT, Role};
 use testkit::account::{ADA, GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::radius::{RadiusClient, Verdict};
+use testkit::radius::{Outcome, RadiusClient};
 use testkit::visit::assert_shows;
 
 use crate::organisation::admin_api::roles::sign_in_admin;
@@ -167,7 +167,7 @@ async fn help_desk_sees_a_back_off_and_ends_it() {
     assert_eq!(recent.iter().map(|event| event.contains("Refused")).collect::<Vec<_>>(), [true, true, false]);
     let page = browser.submit(&page, "/forms/admin/person/change", &[]).await;
     assert!(!page.text().contains("they cannot sign in to SSH"), "{}", page.text());
-    assert_eq!(client.log_in(GRACE, &grace.next_code(&app)).await, Verdict::Accept);
+    assert_eq!(client.log_in(GRACE, &grace.next_code(&app)).await, Outcome::Accept);
 }
 
 #[tokio::test]
@@ -185,5 +185,5 @@ async fn help_desk_sees_a_lockout_and_lifts_it() {
     assert_shows(&page, "Locked after too many wrong codes");
     let page = browser.submit(&page, "/forms/admin/person/change", &[]).await;
     assert_shows(&page, "The failed attempts of grace.hopper were reset.");
-    assert_eq!(client.log_in(GRACE, &grace.next_code(&app)).await, Verdict::Accept);
+    assert_eq!(client.log_in(GRACE, &grace.next_code(&app)).await, Outcome::Accept);
 }

@@ -7,13 +7,13 @@ use postern_core::model::Language;
 use postern_core::model::Role::{self, Administrator, Auditor, HelpDesk};
 use postern_identity::admission::Invitee;
 use postern_management::GroupFields;
+use postern_testing::directory::FakeDirectory;
 use scraper::{ElementRef, Selector};
 use serde_json::json;
 use tempfile::NamedTempFile;
 use testkit::account::{ADA, GRACE, Owner, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::fake_directory::FakeDirectory;
 use testkit::portal::route_table;
 use url::form_urlencoded::{Serializer, parse};
 

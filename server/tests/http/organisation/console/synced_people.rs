@@ -4,10 +4,10 @@ use postern_admin::{AccountView, DisabledBy};
 use postern_core::model::Role;
 use postern_directory::Entry;
 use postern_management::DirectoryRequest;
+use postern_testing::directory::{FakeDirectory, entry};
 use testkit::account::{GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::fake_directory::{FakeDirectory, entry};
 
 use crate::organisation::admin_api::roles::{sign_in_admin, submit_with_key};
 

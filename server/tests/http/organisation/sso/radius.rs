@@ -9,7 +9,7 @@ use testkit::account::{ADA, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::process::Process;
 use testkit::prometheus::Scrape;
-use testkit::radius::{REPLY_MESSAGE, RadiusClient, STATE, Verdict};
+use testkit::radius::{Outcome, REPLY_MESSAGE, RadiusClient, STATE};
 use testkit::redis::RedisServer;
 use testkit::visit::verify_totp;
 use testkit::wait::until;
@@ -50,17 +50,17 @@ async fn code_is_accepted_once_across_radius_and_http() {
     let client = portal.client().await;
     let code = portal.next_code();
     let wrong_code = portal.ada.phone.wrong_code_at(portal.app.unix_time());
-    assert_eq!(client.log_in(ADA, &wrong_code).await, Verdict::Reject);
+    assert_eq!(client.log_in(ADA, &wrong_code).await, Outcome::Reject);
 
-    let request = client.access_request(ADA, &code, &[]);
-    assert_eq!(client.exchange(&request).await.verdict, Verdict::Accept);
-    assert_eq!(client.exchange(&request).await.verdict, Verdict::Accept, "a retransmission");
-    assert_eq!(client.log_in(ADA, &code).await, Verdict::Reject, "a replay");
+    let request = client.access_request(ADA, &code);
+    assert_eq!(client.exchange(&request).await.outcome(), Outcome::Accept);
+    assert_eq!(client.exchange(&request).await.outcome(), Outcome::Accept, "a retransmission");
+    assert_eq!(client.log_in(ADA, &code).await, Outcome::Reject, "a replay");
     assert_eq!(verify_totp(&mut portal.ada.browser, &code).await.expect(200)["status"], false);
 
     let code = portal.next_code();
     assert_eq!(verify_totp(&mut portal.ada.browser, &code).await.expect(200)["status"], true);
-    assert_eq!(client.log_in(ADA, &code).await, Verdict::Reject);
+    assert_eq!(client.log_in(ADA, &code).await, Outcome::Reject);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -77,7 +77,7 @@ async fn binary_logs_its_wildcard_address_and_responds_on_it() {
 
     let server = SocketAddr::from(([127, 0, 0, 1], process.radius().port()));
     let client = RadiusClient::connect(server, credentials["secret"].as_str().expect("a secret")).await;
-    assert_eq!(client.exchange(&client.status_request()).await.verdict, Verdict::Accept);
+    assert_eq!(client.status().await, Outcome::Accept);
     process.stop();
 }
 
@@ -102,17 +102,17 @@ mod slow {
         portal.app.start_instance().await;
         let second = portal.client().await;
 
-        let challenge = first.exchange(&first.access_request(ADA, "", &[])).await;
-        assert_eq!(challenge.verdict, Verdict::Challenge);
-        assert_eq!(challenge.attribute(REPLY_MESSAGE), b"Code: ");
-        let reply = second.access_request(ADA, &portal.next_code(), &[(STATE, challenge.attribute(STATE))]);
-        assert_eq!(second.exchange(&reply).await.verdict, Verdict::Accept);
+        let challenge = first.exchange(&first.access_request(ADA, "")).await;
+        assert_eq!(challenge.outcome(), Outcome::Challenge);
+        assert_eq!(challenge.values(REPLY_MESSAGE), [b"Code: "]);
+        let reply = second.access_request(ADA, &portal.next_code()).with(STATE, challenge.values(STATE)[0]);
+        assert_eq!(second.exchange(&reply).await.outcome(), Outcome::Accept);
 
         for _ in 0..5 {
             let code = portal.next_code();
             let verdicts = tokio::join!(first.log_in(ADA, &code), second.log_in(ADA, &code));
             assert!(
-                matches!(verdicts, (Verdict::Accept, Verdict::Reject) | (Verdict::Reject, Verdict::Accept)),
+                matches!(verdicts, (Outcome::Accept, Outcome::Reject) | (Outcome::Reject, Outcome::Accept)),
                 "{verdicts:?}"
             );
         }
@@ -122,12 +122,12 @@ mod slow {
     async fn store_outage_gives_no_response_and_keeps_the_code() {
         let mut portal = RadiusApp::start(Backend::Redis(RedisServer::start_durable())).await;
         let client = portal.client().await;
-        assert_eq!(client.exchange(&client.status_request()).await.verdict, Verdict::Accept);
+        assert_eq!(client.status().await, Outcome::Accept);
         let code = portal.next_code();
 
         portal.app.redis().stop();
-        client.send(&client.access_request(ADA, &code, &[])).await;
-        client.send(&client.status_request()).await;
+        client.send(&client.access_request(ADA, &code)).await;
+        client.send(&RadiusClient::status_request()).await;
         let metrics = portal.app.metrics.expect("a listener");
         until("both requests have failed", async || {
             Scrape::fetch(metrics).await.sum(REQUESTS_METRIC, &[("result", INTERNAL_ERROR)]) == 2
@@ -137,6 +137,6 @@ mod slow {
         // Shutdown waits for all requests in progress, so no response can arrive after the restart.
         portal.app.restart().await;
         client.assert_no_response();
-        assert_eq!(portal.client().await.log_in(ADA, &code).await, Verdict::Accept);
+        assert_eq!(portal.client().await.log_in(ADA, &code).await, Outcome::Accept);
     }
 }

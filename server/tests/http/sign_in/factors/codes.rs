@@ -1,9 +1,9 @@
 //! Status codes and response bodies of `/api/v1/otp` and `/api/v1/totp`.
 
 use serde_json::json;
+use testkit::Phone;
 use testkit::app::TestApp;
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::visit::{ADDRESS, begin_totp, enrol_totp, level, request_email_code, verify_totp, visitor};
 
 on_each_store! {

@@ -1,10 +1,10 @@
 //! Status codes and response bodies of `/api/v1/hotp`.
 
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::visit::{count_accepted, forms, level, verify_address, visitor};
 
 use crate::sign_in::factors::races::{assert_five_were_verified, post_concurrently};

@@ -2,9 +2,9 @@
 
 use reqwest::Method;
 use serde_json::json;
+use testkit::Phone;
 use testkit::app::TestApp;
 use testkit::on_each_store;
-use testkit::phone::Phone;
 use testkit::visit::{ADDRESS, begin_totp, forms, level, request_email_code, verify_totp, visitor};
 
 on_each_store! {

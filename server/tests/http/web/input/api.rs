@@ -5,11 +5,11 @@ use postern_core::model::Role;
 use reqwest::header::CONTENT_TYPE;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::openapi::OpenApi;
-use testkit::phone::Phone;
 use testkit::portal::with_unknown_ids;
 
 use crate::organisation::admin_api::roles::{create_token, sign_in_admin};

@@ -7,13 +7,13 @@ use postern_admin::AuditQuery;
 use postern_core::model::Role;
 use postern_testing::Authenticator;
 use serde_json::json;
+use testkit::Phone;
 use testkit::account::{
     ADA, GRACE, Owner, SECURITY, codes_sent_to, factor_id, forms, pass_email_step, pending_sign_in, signed_in,
     wait_for_code,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::phone::Phone;
 use testkit::visit::{enrol_totp, visitor};
 
 use crate::mfa_api::page::{activate_new_key, request_key, verified_visitor};

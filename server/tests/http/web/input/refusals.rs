@@ -7,10 +7,10 @@ use postern_core::rules::limits::MAX_APPS;
 use postern_management::GroupFields;
 use postern_testing::Authenticator;
 use serde_json::json;
+use testkit::Phone;
 use testkit::account::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
-use testkit::phone::Phone;
 use testkit::visit::{enrol_totp, visitor};
 
 use crate::organisation::admin_api::roles::{REDIRECT_URI, application_fields, register_application, sign_in_admin};

@@ -5,8 +5,8 @@ use std::net::{SocketAddr, UdpSocket};
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use serde_json::Value;
+use testkit::Phone;
 use testkit::commands::Postern;
-use testkit::phone::Phone;
 
 use super::{SSH_GUIDE, block, substitute};
 

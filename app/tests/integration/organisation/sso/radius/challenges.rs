@@ -1,8 +1,9 @@
 //! A RADIUS request with an empty password gets an Access-Challenge, whose State attribute is valid for only one login.
 
+use postern_testing::radius::{REPLY_MESSAGE, STATE};
+
 use super::setup::Outcome::{Accept, Reject};
 use super::setup::{Client, STEP, refusals, ssh_and_ada};
-use super::wire::{REPLY_MESSAGE, STATE};
 use crate::harness::ADA;
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE};
 

@@ -2,13 +2,13 @@
 
 use postern_applications::InvalidField;
 use postern_management::ManagementRefusal;
+use postern_testing::radius::{
+    ACCOUNTING_RESPONSE, DISCONNECT_REQUEST, MESSAGE_AUTHENTICATOR, Message, PROXY_STATE, STATUS_SERVER, USER_NAME,
+};
 use serde_json::json;
 
 use super::setup::Outcome::{Accept, Challenge, Reject, Silence};
 use super::setup::{Client, FREE_ATTEMPTS, STEP, refusals, register, ssh_and_ada};
-use super::wire::{
-    ACCOUNTING_RESPONSE, DISCONNECT_REQUEST, MESSAGE_AUTHENTICATOR, Message, PROXY_STATE, STATUS_SERVER, USER_NAME,
-};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 #[tokio::test]

@@ -2,8 +2,9 @@
 
 use data_encoding::HEXLOWER;
 use postern_sso::radius::packet::Packet;
-
-use super::wire::{ACCESS_REQUEST, Message, PROXY_STATE, REPLY_MESSAGE, STATUS_SERVER, USER_NAME, USER_PASSWORD};
+use postern_testing::radius::{
+    ACCESS_REQUEST, Message, PROXY_STATE, REPLY_MESSAGE, STATUS_SERVER, USER_NAME, USER_PASSWORD,
+};
 
 /// The shared secret of all examples.
 const SECRET: &str = "xyzzy5461";

@@ -1,10 +1,10 @@
 //! Which codes are accepted, and that each is accepted once.
 
 use postern_core::model::Refusal;
+use postern_testing::radius::{ACCESS_REQUEST, CHAP_PASSWORD, EAP_MESSAGE, USER_NAME, VENDOR_SPECIFIC};
 
 use super::setup::Outcome::{Accept, Reject};
 use super::setup::{Client, FREE_ATTEMPTS, STEP, refusals, ssh_and_ada};
-use super::wire::{ACCESS_REQUEST, CHAP_PASSWORD, EAP_MESSAGE, USER_NAME, VENDOR_SPECIFIC};
 use crate::harness::accounts::{BOB, email_account, hotp, plain_codes, totp, with_hotp};
 use crate::harness::{ADA, ResultExt, TestApp, concurrently};
 

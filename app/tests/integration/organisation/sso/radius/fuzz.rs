@@ -6,16 +6,16 @@ use std::fmt::Debug;
 
 use postern_core::model::{Code, UserName};
 use postern_sso::radius::packet::Packet;
+use postern_testing::radius::{
+    ACCESS_REQUEST, CALLING_STATION_ID, EAP_MESSAGE, MESSAGE_AUTHENTICATOR, Message, PROXY_STATE, STATE, STATUS_SERVER,
+    USER_NAME, USER_PASSWORD, VENDOR_SPECIFIC,
+};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::test_runner::{Config, TestRunner};
 
 use super::setup::{Client, Outcome, ssh_and_ada};
-use super::wire::{
-    ACCESS_REQUEST, CALLING_STATION_ID, EAP_MESSAGE, MESSAGE_AUTHENTICATOR, Message, PROXY_STATE, STATE, STATUS_SERVER,
-    USER_NAME, USER_PASSWORD, VENDOR_SPECIFIC,
-};
 use crate::harness::{ADA, Phone, ResultExt};
 
 const SECRET: &str = "a secret for the codec";

@@ -1,10 +1,10 @@
 //! The groups in an Access-Accept.
 
 use postern_applications::{SentGroup, SentGroups};
+use postern_testing::radius::{CLASS, FILTER_ID, Message};
 use serde_json::{Value, json};
 
 use super::setup::{Client, Outcome, STEP};
-use super::wire::{CLASS, FILTER_ID, Message};
 use crate::harness::accounts::with_totp;
 use crate::harness::{ADA, Phone, ResultExt, TestApp};
 

@@ -17,7 +17,7 @@ const ADAM: &str = "adam@example.org";
 async fn company() -> (Client, FakeDirectory, Phone) {
     let app = TestApp::open().await;
     let directory = FakeDirectory::default();
-    directory.connect(&app, FakeDirectory::settings(&[]));
+    directory.serve(&app.portal.organisation.directory, FakeDirectory::settings(&[]));
     directory.add(FakeDirectory::entry("asmith", ANNA, &[]));
     app.confirm_directory().await;
 

@@ -1,7 +1,6 @@
 //! Codes over RADIUS, from the datagram to the store.
 
 mod setup;
-mod wire;
 
 mod challenges;
 mod clients;

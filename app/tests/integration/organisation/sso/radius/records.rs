@@ -8,10 +8,10 @@ use postern_core::factor::totp;
 use postern_core::model::{EventKind, EventSource, Network, Refusal};
 use postern_identity::Settings;
 use postern_testing::Log;
+use postern_testing::radius::CALLING_STATION_ID;
 
 use super::setup::Outcome::{Accept, Reject, Silence};
 use super::setup::{Client, DAY, STEP, refusals, ssh_and_ada};
-use super::wire::CALLING_STATION_ID;
 use crate::harness::accounts::{BOB, STEP_UP_WINDOW, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
 

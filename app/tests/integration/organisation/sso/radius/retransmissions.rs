@@ -1,8 +1,9 @@
 //! A retransmitted request gets the same response as the original, and counts as only one attempt.
 
+use postern_testing::radius::{Message, USER_NAME};
+
 use super::setup::Outcome::{self, Accept, Challenge, Reject, Silence};
 use super::setup::{Client, STEP, refusals, ssh_and_ada};
-use super::wire::{Message, USER_NAME};
 use crate::harness::accounts::MILLISECOND;
 use crate::harness::{ADA, concurrently};
 

@@ -1,4 +1,4 @@
-//! A simulated RADIUS client.
+//! Sends RADIUS requests to a portal without a socket.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -6,9 +6,10 @@ use std::time::Duration;
 use postern_applications::ApplicationFields;
 use postern_core::model::RadiusRefusal;
 use postern_management::ApplicationCredentials;
+pub use postern_testing::radius::Outcome;
+use postern_testing::radius::{ACCESS_REQUEST, Message, STATE, STATUS_SERVER, USER_NAME};
 use serde_json::{Value, json};
 
-use super::wire::{ACCESS_REQUEST, Message, STATE, STATUS_SERVER, USER_NAME};
 use crate::harness::accounts::with_totp;
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor};
 
@@ -17,27 +18,6 @@ pub const STEP: Duration = Duration::from_secs(30);
 pub const DAY: Duration = Duration::from_hours(24);
 /// The number of wrong codes that can be tried before the back-off begins.
 pub const FREE_ATTEMPTS: usize = 5;
-
-/// What a client sees.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Outcome {
-    Accept,
-    Reject,
-    Challenge,
-    Silence,
-}
-
-impl Outcome {
-    pub fn of(response: Option<&Message>) -> Self {
-        match response.map(|response| response.code) {
-            Some(2) => Self::Accept,
-            Some(3) => Self::Reject,
-            Some(11) => Self::Challenge,
-            Some(code) => panic!("a response has the code {code}"),
-            None => Self::Silence,
-        }
-    }
-}
 
 /// A client of one application.
 #[derive(Clone)]

@@ -1,11 +1,11 @@
 //! No response tells a stranger whether an account exists, or what state it is in.
 
 use postern_core::model::Language;
+use postern_testing::radius::{MESSAGE_AUTHENTICATOR, Message, STATE};
 use serde_json::json;
 
 use super::setup::Outcome::{self, Accept, Reject};
 use super::setup::{Client, FREE_ATTEMPTS, STEP, refusals, ssh_and_ada};
-use super::wire::{MESSAGE_AUTHENTICATOR, Message, STATE};
 use crate::harness::accounts::{BOB, report_latest, with_key};
 use crate::harness::{ADA, ResultExt, TestApp};
 

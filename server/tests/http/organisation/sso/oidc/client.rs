@@ -1,14 +1,14 @@
-//! A relying party for the tests. It verifies tokens with none of Postern's own code.
+//! Runs the tests' OpenID Connect client over HTTP.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
 use axum::routing::post;
-use data_encoding::BASE64URL_NOPAD;
 use postern_applications::{ApplicationFields, Declarations, Source};
 use postern_management::{ApplicationCredentials, GroupFields};
+use postern_testing::oidc::{self, claims_of, merge};
+pub use postern_testing::oidc::{PKCE, STATE, VERIFIER, decode, text, verify};
 use reqwest::{Method, StatusCode};
-use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey};
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 use testkit::account::{ADA, signed_in};
@@ -33,13 +33,8 @@ pub const CONFIRM: &str = "/forms/oidc/continue";
 
 pub const CALLBACK: &str = "https://wiki.example.org/callback";
 pub const SIGNED_OUT: &str = "https://wiki.example.org/signed-out";
-pub const STATE: &str = "af0ifjsldkj";
 pub const LEVELS: [&str; 3] = ["urn:postern:level:1", "urn:postern:level:2", "urn:postern:level:3"];
 
-/// The example of RFC 7636, appendix B.
-pub const VERIFIER: (&str, &str) = ("code_verifier", "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk");
-pub const PKCE: [(&str, &str); 2] =
-    [("code_challenge", "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"), ("code_challenge_method", "S256")];
 pub const ALL_SCOPES: (&str, &str) = ("scope", "openid profile email groups offline_access");
 pub const SILENT: (&str, &str) = ("prompt", "none");
 
@@ -95,12 +90,6 @@ pub fn url(path: &str, parameters: Pairs<'_>) -> String {
     format!("{path}?{}", form_urlencoded::Serializer::new(String::new()).extend_pairs(parameters).finish())
 }
 
-/// Replaces defaults by the `changes` of the same name. An empty value removes the parameter.
-fn merge<'a>(defaults: &[(&'a str, &'a str)], changes: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
-    let kept = defaults.iter().filter(|(name, _)| changes.iter().all(|(changed, _)| changed != name));
-    kept.chain(changes).copied().filter(|(_, value)| !value.is_empty()).collect()
-}
-
 /// Loads a page and follows the redirects that stay on the portal.
 pub async fn navigate(browser: &mut Browser, url: &str) -> TestResponse {
     let mut response = browser.get(url.trim_start_matches(&browser.origin)).await;
@@ -136,39 +125,6 @@ pub fn assert_error(response: &TestResponse, status: u16, error: &str) {
     let is_allowed = |byte: u8| matches!(byte, 0x20..=0x7e) && !b"\"\\".contains(&byte);
     assert!(body["error_description"].as_str().is_some_and(|text| text.bytes().all(is_allowed)), "{body}");
     assert_eq!(response.header("cache-control"), Some("no-store"));
-}
-
-#[track_caller]
-pub fn text(value: &Value) -> &str {
-    value.as_str().unwrap_or_else(|| panic!("expected a string, got {value}"))
-}
-
-pub fn decode(part: &str) -> Vec<u8> {
-    BASE64URL_NOPAD.decode(part.as_bytes()).expect("base64url")
-}
-
-/// Returns the header and the claims of a JWT, if the key that it names is in `jwks` and has signed it.
-pub fn verify(jwks: &Value, token: &str) -> Option<(Value, Value)> {
-    let (message, signature) = token.rsplit_once('.')?;
-    let parse = |part: &str| serde_json::from_slice::<Value>(&decode(part)).expect("JSON");
-    let (header, claims) = message.split_once('.').map(|(header, claims)| (parse(header), parse(claims)))?;
-    let key = jwks["keys"].as_array()?.iter().find(|key| key["kid"].is_string() && key["kid"] == header["kid"])?;
-    let member = |name| decode(text(&key[name]));
-    let message = message.as_bytes();
-    let signature = decode(signature);
-    let verified = match (text(&header["alg"]), text(&key["kty"])) {
-        ("RS256", "RSA") => RsaPublicKeyComponents { n: member("n"), e: member("e") }.verify(
-            &RSA_PKCS1_2048_8192_SHA256,
-            message,
-            &signature,
-        ),
-        ("ES256", "EC") if key["crv"] == "P-256" => {
-            let point = [vec![4], member("x"), member("y")].concat();
-            UnparsedPublicKey::new(&ECDSA_P256_SHA256_FIXED, point).verify(message, &signature)
-        }
-        _ => return None,
-    };
-    verified.ok().map(|()| (header, claims))
 }
 
 /// A token response whose ID token was verified.
@@ -238,15 +194,7 @@ impl Client {
     }
 
     pub fn parameters<'a>(&'a self, changes: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
-        let defaults = [
-            ("response_type", "code"),
-            ("client_id", &self.id),
-            ("redirect_uri", &self.redirect_uri),
-            ("response_mode", self.response_mode),
-            ("scope", "openid"),
-            ("state", STATE),
-        ];
-        merge(&defaults, changes)
+        merge(&oidc::authorization(&self.id, &self.redirect_uri, &[("response_mode", self.response_mode)]), changes)
     }
 
     /// Sends a browser to the authorization endpoint. Returns the last response of the portal.
@@ -325,7 +273,7 @@ impl Client {
     }
 
     pub fn redemption<'a>(&'a self, code: &'a str, changes: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
-        merge(&[("grant_type", "authorization_code"), ("code", code), ("redirect_uri", &self.redirect_uri)], changes)
+        oidc::redemption(code, &self.redirect_uri, changes)
     }
 
     pub async fn redeem(&self, code: &str, changes: Pairs<'_>) -> TestResponse {
@@ -333,7 +281,7 @@ impl Client {
     }
 
     pub async fn refresh(&self, token: &str) -> TestResponse {
-        self.post(TOKEN, &[("grant_type", "refresh_token"), ("refresh_token", token)]).await
+        self.post(TOKEN, &oidc::renewal(token)).await
     }
 
     pub async fn renew(&self, tokens: &Tokens) -> Tokens {
@@ -395,9 +343,7 @@ impl LogoutReceiver {
             let status = *current.borrow();
             if status.is_success() {
                 let token = &form["logout_token"];
-                let claims = decode(token.split('.').nth(1).expect("a payload"));
-                let claims: Value = serde_json::from_slice(&claims).expect("JSON");
-                let sender = if claims.get("sid").is_some() { &to_sessions } else { &to_accounts };
+                let sender = if claims_of(token).get("sid").is_some() { &to_sessions } else { &to_accounts };
                 let _ = sender.send(token.clone());
             }
             std::future::ready(status)

@@ -4,13 +4,13 @@ use postern_applications::ApplicationFields;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
+use testkit::Phone;
 use testkit::account::{
     ADA, GRACE, Owner, codes_sent_to, forms, pass_email_step, pass_email_step_on, pass_totp_step, pending_sign_in,
     signed_in, wait_for_code,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
-use testkit::phone::Phone;
 
 use super::client::{ALL_SCOPES, Client, LEVELS, SILENT, Tokens, assert_error, create_group, portal, settings};
 use crate::sign_in::step_up::add_key;

@@ -1,4 +1,4 @@
-//! The client's side of the wire format. It shares nothing with the server's codec, not even the constants.
+//! A RADIUS client's packets (RFC 2865, RFC 3579). They share nothing with the server's codec, not even the constants.
 
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use md5::{Digest as _, Md5};
@@ -21,6 +21,27 @@ pub const CALLING_STATION_ID: u8 = 31;
 pub const PROXY_STATE: u8 = 33;
 pub const EAP_MESSAGE: u8 = 79;
 pub const MESSAGE_AUTHENTICATOR: u8 = 80;
+
+/// What a client sees.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Outcome {
+    Accept,
+    Reject,
+    Challenge,
+    Silence,
+}
+
+impl Outcome {
+    pub fn of(response: Option<&Message>) -> Self {
+        match response.map(|response| response.code) {
+            Some(2) => Self::Accept,
+            Some(3) => Self::Reject,
+            Some(11) => Self::Challenge,
+            Some(code) => panic!("a response has the code {code}"),
+            None => Self::Silence,
+        }
+    }
+}
 
 /// A request or a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,6 +80,10 @@ impl Message {
         }
         let length = u16::try_from(body.len() + 20).expect("a short packet").to_be_bytes();
         [[self.code, self.identifier].as_slice(), &length, &self.authenticator, &body].concat()
+    }
+
+    pub fn outcome(&self) -> Outcome {
+        Outcome::of(Some(self))
     }
 
     /// Appends an attribute.
