@@ -17,10 +17,9 @@ const LIFETIMES: [u16; 4] = [7, 30, 90, 365];
 const DEFAULT_LIFETIME: u16 = 30;
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(LIST.path(), get(load_list))
-        .route(NEW.path(), get(load_new))
-        .route(REVOKE.path(), get(load_revoke))
+    LIST.router(load_list)
+        .merge(NEW.router(load_new))
+        .merge(REVOKE.router(load_revoke))
         .merge(tried_form::<Create>(NEW))
         .merge(tried_form::<Revoke>(LIST))
 }
@@ -50,7 +49,7 @@ fn own_token(me: &SignedIn, id: &str) -> Result<AdminToken> {
 #[server(prefix = "/forms", endpoint = "admin/tokens/create", protocol = HtmlForm<Console>)]
 async fn create(name: Text, #[server(default)] scope: Vec<String>, days: Text) -> UiResult {
     let console = Create::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = Create::extract().await?;
 
     let find = |name: &String| Permission::VARIANTS.iter().copied().find(|permission| permission.scope() == name);
     let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or(AdminRefusal::Invalid(Field::Scope))?;
@@ -65,7 +64,7 @@ async fn create(name: Text, #[server(default)] scope: Vec<String>, days: Text) -
 
 #[server(prefix = "/forms", endpoint = "admin/tokens/revoke", protocol = HtmlForm<Console>)]
 async fn revoke(token: Text) -> UiResult {
-    let admin: Management = extract_with_state(&Revoke::state()).await?;
+    let admin: Management = Revoke::extract().await?;
     admin.admin_tokens().owner()?;
     let token = own_token(&extract().await?, token.text())?;
     admin.admin_tokens().revoke(token.id).await?;

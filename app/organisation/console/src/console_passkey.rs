@@ -12,8 +12,8 @@ const PAGE: Page = Page::CONSOLE_PASSKEY;
 /// Returns the page and its forms. They are outside `/admin`, because the session has not verified a console passkey
 /// yet.
 pub fn routes() -> Router<PasskeyService> {
-    Router::new()
-        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+    PAGE.router(load_page)
+        .route_layer(map_response(keep_opener))
         .merge(form::<VerifyKey>(PAGE))
         .merge(form::<ConfirmConsolePasskey>(PAGE))
 }

@@ -17,7 +17,7 @@ pub fn routes() -> Router<Console> {
 #[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm<Console>)]
 async fn test_address(address: Text) -> UiResult {
     let console = TestAddress::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = TestAddress::extract().await?;
     admin.require(Permission::SupportAccounts)?;
     send_test(&console, &admin, &parse(address.text(), Field::Address)?, paths::SETTINGS).await
 }
@@ -30,7 +30,7 @@ async fn summarize_test_address(_: SignedIn, form: TestAddress) -> UiResult<Acti
 #[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm<Console>)]
 async fn test_person(id: Text) -> UiResult {
     let console = TestPerson::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = TestPerson::extract().await?;
 
     admin.require(Permission::SupportAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;

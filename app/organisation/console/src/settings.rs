@@ -15,7 +15,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::SETTINGS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, frame: Frame, me: Option<SignedIn>) -> UiResult {

@@ -6,7 +6,7 @@ use crate::SignIn;
 use crate::paths;
 
 pub fn routes() -> Router<SignIn> {
-    Router::new().route(paths::HELP.path(), get(load_page).layer(map_response(keep_opener)))
+    paths::HELP.router(load_page).route_layer(map_response(keep_opener))
 }
 
 async fn load_page() -> UiResult {

@@ -11,8 +11,8 @@ use crate::factors::email::cards::{request_intro, request_label};
 use crate::paths;
 
 pub fn routes() -> Router<SignIn> {
-    Router::new()
-        .route(paths::RECOVER.path(), get(load_page))
+    paths::RECOVER
+        .router(load_page)
         .merge(form::<Recover>(paths::RECOVER).session(StartSession::Always))
         .merge(form::<RecoverByCode>(paths::RECOVER).session(StartSession::Always))
 }

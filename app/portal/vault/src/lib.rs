@@ -52,7 +52,7 @@ translations!();
 /// Returns the vault's page. It needs no sign-in, because existing vaults work without an account. The JSON API,
 /// [`api::routes`], checks who may create a vault.
 pub fn pages() -> Router {
-    Router::new().route(Page::VAULT.path(), get(page::load_page).layer(compression()))
+    Page::VAULT.router(page::load_page).route_layer(compression())
 }
 
 /// Returns the layer that compresses the vault's HTML. That HTML must contain no secret, not even a form's submission

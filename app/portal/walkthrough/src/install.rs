@@ -3,7 +3,7 @@
 use postern_web::ui::prelude::*;
 
 pub fn routes() -> Router<IdentityServices> {
-    Router::new().route(Page::INSTALL.path(), get(load_page))
+    Page::INSTALL.router(load_page)
 }
 
 async fn load_page(_: Visitor) -> UiResult {

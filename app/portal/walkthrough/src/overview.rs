@@ -27,7 +27,7 @@ pub fn front_routes(walkthrough_is_home: bool) -> Router<IdentityServices> {
 
 pub fn routes() -> Router<IdentityServices> {
     let page = async |Learner(visitor)| load_walkthrough(&visitor, t!("walkthrough-title")).await;
-    Router::new().route(Page::WALKTHROUGH.path(), get(page))
+    Page::WALKTHROUGH.router(page)
 }
 
 async fn load_walkthrough(visitor: &Visitor, title: String) -> UiResult {

@@ -10,7 +10,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::API_KEY_EMAIL_CODES;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<AllowEmail>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<AllowEmail>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -21,7 +21,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/email-codes", protocol = HtmlForm<Console>)]
 async fn allow_email(id: Text, name: Text, per_day: Text, return_codes: Text) -> UiResult {
-    let admin: Management = extract_with_state(&AllowEmail::state()).await?;
+    let admin: Management = AllowEmail::extract().await?;
     let keys = admin.api_keys();
     let per_day = per_day.text().trim().parse().map_err(|_| AdminRefusal::EmailPermission(PerDay))?;
     keys.allow_email(id.text(), name.text(), per_day, return_codes.is_checked()).await?;

@@ -9,7 +9,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::HAND_OVER_API_KEY;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<HandOverKey>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<HandOverKey>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -25,7 +25,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/hand-over", protocol = HtmlForm<Console>)]
 async fn hand_over_key(id: Text, account: Text) -> UiResult {
-    let admin: Management = extract_with_state(&HandOverKey::state()).await?;
+    let admin: Management = HandOverKey::extract().await?;
     admin.require(ManageApplications)?;
 
     let account = account.optional().ok_or(AdminRefusal::InactiveRecipient)?;

@@ -14,7 +14,7 @@ const PAGE: Page = paths::API_KEYS;
 const SUSPENDED: &str = "suspended";
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {

@@ -27,7 +27,7 @@ fn button(action: &'static str, id: (FormField, String), label: String, key: &Ap
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/suspend", protocol = HtmlForm<Console>)]
 async fn suspend_key(id: Text) -> UiResult {
-    let admin: Management = extract_with_state(&SuspendKey::state()).await?;
+    let admin: Management = SuspendKey::extract().await?;
     let keys = admin.api_keys();
     keys.suspend(id.text()).await?;
 
@@ -37,7 +37,7 @@ async fn suspend_key(id: Text) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/api-keys/resume", protocol = HtmlForm<Console>)]
 async fn resume_key(id: Text) -> UiResult {
-    let admin: Management = extract_with_state(&ResumeKey::state()).await?;
+    let admin: Management = ResumeKey::extract().await?;
     let keys = admin.api_keys();
     keys.resume(id.text()).await?;
 

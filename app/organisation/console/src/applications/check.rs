@@ -13,7 +13,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::CHECK_ACCESS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 pub struct Check {

@@ -13,7 +13,7 @@ const PAGE: Page = paths::DELETE_APPLICATION;
 const MAX_NAMED: usize = 20;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Remove>(paths::APPLICATION))
+    PAGE.router(load_page).merge(tried_form::<Remove>(paths::APPLICATION))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -28,7 +28,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm<Console>)]
 async fn remove(id: Text) -> UiResult {
-    let admin: Management = extract_with_state(&Remove::state()).await?;
+    let admin: Management = Remove::extract().await?;
     let name = admin.applications().get(id.text()).await?.application.name;
     admin.applications().remove(id.text()).await?;
     Ok(done(paths::APPLICATIONS, t!("console-app-deleted", name = name)))

@@ -10,8 +10,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::APPLICATION_ICON;
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(tried_form::<UploadIcon>(PAGE).upload(FileKind::Binary))
         .merge(tried_form::<RemoveIcon>(paths::APPLICATION))
 }
@@ -29,7 +28,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/upload-icon", protocol = HtmlForm<Console>)]
 async fn upload_icon(id: Text, file: SecretText) -> UiResult {
-    let admin: Management = extract_with_state(&UploadIcon::state()).await?;
+    let admin: Management = UploadIcon::extract().await?;
     let file = file.bytes().unwrap_or_default();
     admin.applications().set_icon(id.text(), Some(file)).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "saved")).for_id(id.text()))
@@ -37,7 +36,7 @@ async fn upload_icon(id: Text, file: SecretText) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-icon", protocol = HtmlForm<Console>)]
 async fn remove_icon(id: Text) -> UiResult {
-    let admin: Management = extract_with_state(&RemoveIcon::state()).await?;
+    let admin: Management = RemoveIcon::extract().await?;
     admin.applications().set_icon(id.text(), None).await?;
     Ok(done(paths::APPLICATION, t!("console-app-icon", "removed")).for_id(id.text()))
 }

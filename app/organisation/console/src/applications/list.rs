@@ -11,7 +11,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::APPLICATIONS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 /// Which applications the list shows. The page has a filter chip for each value.

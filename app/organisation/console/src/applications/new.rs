@@ -19,10 +19,10 @@ const RADIUS: Page = paths::NEW_RADIUS_APPLICATION;
 const PUBLIC: &str = "public";
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(PROXY.path(), get(load_proxy_form))
-        .route(OPENID.path(), get(load_openid_form))
-        .route(RADIUS.path(), get(load_radius_form))
+    PROXY
+        .router(load_proxy_form)
+        .merge(OPENID.router(load_openid_form))
+        .merge(RADIUS.router(load_radius_form))
         .merge(tried_form::<AddProxy>(PROXY))
         .merge(tried_form::<AddOpenid>(OPENID))
         .merge(tried_form::<AddRadius>(RADIUS))
@@ -57,7 +57,7 @@ async fn add_proxy(
     everyone: Text,
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
-    let admin: Management = extract_with_state(&AddProxy::state()).await?;
+    let admin: Management = AddProxy::extract().await?;
     let fields = ApplicationFields {
         name: Some(name.text().to_owned()),
         hosts: Some(host_entries(&hosts)),
@@ -82,7 +82,7 @@ async fn add_openid(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let console = AddOpenid::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = AddOpenid::extract().await?;
 
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {
@@ -107,7 +107,7 @@ async fn add_radius(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let console = AddRadius::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = AddRadius::extract().await?;
 
     let name = name.text().trim().to_owned();
     let fields = ApplicationFields {

@@ -17,7 +17,7 @@ const PAGE: Page = paths::NEW_RECIPE_APPLICATION;
 const ME: &str = "@me";
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<AddFromRecipe>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<AddFromRecipe>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -45,7 +45,7 @@ async fn add_from_recipe(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let console = AddFromRecipe::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = AddFromRecipe::extract().await?;
 
     let recipe = Recipe::find(id.text()).ok_or(ManagementRefusal::InvalidApplication(InvalidField::Recipe))?;
 

@@ -16,7 +16,7 @@ pub fn remove_button(id: &str) -> AnyView {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm<Console>)]
 async fn remove_previous_secret(id: Text) -> UiResult {
-    let admin: Management = extract_with_state(&RemovePreviousSecret::state()).await?;
+    let admin: Management = RemovePreviousSecret::extract().await?;
     admin.applications().remove_previous_secret(id.text()).await?;
     Ok(done(paths::APPLICATION, t!("console-app-remove-secret", "done")).for_id(id.text()))
 }

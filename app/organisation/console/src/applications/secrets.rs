@@ -17,7 +17,7 @@ pub fn routes() -> Router<Console> {
 #[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm<Console>)]
 async fn replace_secret(id: Text) -> UiResult {
     let console = ReplaceSecret::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = ReplaceSecret::extract().await?;
 
     // Load everything else first. The secret is shown only once, so an error after replacing it would lose it.
     let frame = Frame::load(&console, &admin, paths::APPLICATION).await?;

@@ -28,7 +28,7 @@ async fn send_groups(
     #[server(default)] remove: Vec<String>,
     #[server(default)] sent_as: Vec<String>,
 ) -> UiResult {
-    let admin: Management = extract_with_state(&SendGroups::state()).await?;
+    let admin: Management = SendGroups::extract().await?;
 
     let form = SendGroups { id, tab, baseline, radius_groups, new_group, new_name, send_all, remove, sent_as };
     admin.require(ManageApplications)?;

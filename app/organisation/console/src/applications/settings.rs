@@ -25,7 +25,7 @@ const LISTS: [FormField; 6] = [
 ];
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Change>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<Change>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -59,7 +59,7 @@ async fn change(
     radius_clients: Text,
     allow_missing_message_authenticator: Text,
 ) -> UiResult {
-    let admin: Management = extract_with_state(&Change::state()).await?;
+    let admin: Management = Change::extract().await?;
     admin.require(ManageApplications)?;
     let saved = admin.applications().get(id.text()).await?.application;
     // Refuse the form if the settings have changed since it was opened. The form sends every setting, so saving it

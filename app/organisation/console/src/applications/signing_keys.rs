@@ -14,7 +14,7 @@ pub fn rotate_button() -> AnyView {
 
 #[server(prefix = "/forms", endpoint = "admin/applications/rotate-keys", protocol = HtmlForm<Console>)]
 async fn rotate_signing_keys() -> UiResult {
-    let admin: Management = extract_with_state(&RotateSigningKeys::state()).await?;
+    let admin: Management = RotateSigningKeys::extract().await?;
     let signs_from = admin.applications().rotate_signing_keys(false).await?;
     Ok(done(Page::ADMIN, t!("console-rotate-keys", "done", time = time::full(signs_from))))
 }

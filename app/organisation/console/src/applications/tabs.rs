@@ -21,7 +21,7 @@ const PAGE: Page = paths::APPLICATION;
 const RECENT_REFUSALS: usize = 4;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {

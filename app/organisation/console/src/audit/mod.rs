@@ -28,10 +28,7 @@ const PAGE: Page = paths::AUDIT;
 const EXPORT: &str = "/admin/audit/export";
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
-        .merge(form::<Verify>(PAGE))
-        .route(EXPORT, get(export).layer(Extension(StartSession::Never)))
+    PAGE.router(load_page).merge(form::<Verify>(PAGE)).route(EXPORT, get(export).layer(Extension(StartSession::Never)))
 }
 
 /// What the page shows.
@@ -79,7 +76,7 @@ async fn export(
 
 #[server(prefix = "/forms", endpoint = "admin/audit/verify", protocol = HtmlForm<Console>)]
 async fn verify() -> UiResult {
-    let admin: Management = extract_with_state(&Verify::state()).await?;
+    let admin: Management = Verify::extract().await?;
     let result = admin.audit().verify().await?;
     if !result.problems.is_empty() {
         return Err(ManagementRefusal::AuditLogModified(result.problems).into());

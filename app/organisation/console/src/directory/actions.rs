@@ -52,7 +52,7 @@ impl Action {
 
 #[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm<Console>)]
 async fn start_run(action: Text) -> UiResult {
-    let admin: Management = extract_with_state(&StartRun::state()).await?;
+    let admin: Management = StartRun::extract().await?;
     start(&admin, Action::parse(action.text())?.request()).await
 }
 
@@ -62,7 +62,7 @@ async fn summarize_run(admin: Management, form: StartRun) -> UiResult<ActionSumm
 
 #[server(prefix = "/forms", endpoint = "admin/directory/confirm", protocol = HtmlForm<Console>)]
 async fn confirm_changes(digest: Text) -> UiResult {
-    let admin: Management = extract_with_state(&ConfirmChanges::state()).await?;
+    let admin: Management = ConfirmChanges::extract().await?;
     start(&admin, DirectoryRequest::Confirm(digest.text().to_owned())).await
 }
 

@@ -11,7 +11,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::LINK_ENTRY;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<LinkEntry>(super::PAGE).summary(summarize))
+    PAGE.router(load_page).merge(form::<LinkEntry>(super::PAGE).summary(summarize))
 }
 
 pub fn link_url(entry: &str, address: &str) -> String {
@@ -65,7 +65,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm<Console>)]
 async fn link_entry(entry: Text, address: Text) -> UiResult {
-    let admin: Management = extract_with_state(&LinkEntry::state()).await?;
+    let admin: Management = LinkEntry::extract().await?;
     admin.require(ManageAccounts)?;
     let address = parse(address.text(), Field::Address)?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await

@@ -55,7 +55,7 @@ impl Directory {
 }
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(actions::routes()).merge(link::routes())
+    PAGE.router(load_page).merge(actions::routes()).merge(link::routes())
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {

@@ -10,7 +10,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::DELETE_GROUP;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<DeleteGroup>(paths::GROUPS))
+    PAGE.router(load_page).merge(tried_form::<DeleteGroup>(paths::GROUPS))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -22,7 +22,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm<Console>)]
 async fn delete_group(group: Text) -> UiResult {
-    let admin: Management = extract_with_state(&DeleteGroup::state()).await?;
+    let admin: Management = DeleteGroup::extract().await?;
     admin.require(ManageAccounts)?;
     let name = admin.groups().get(group.text()).await?.name;
     let deleted = admin.groups().delete(&name).await?;

@@ -16,7 +16,7 @@ pub struct Members {
 }
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {

@@ -10,9 +10,8 @@ const NEW: Page = paths::NEW_GROUP;
 const EDIT: Page = paths::EDIT_GROUP;
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(NEW.path(), get(load_new))
-        .route(EDIT.path(), get(load_edit_page))
+    NEW.router(load_new)
+        .merge(EDIT.router(load_edit_page))
         .merge(tried_form::<CreateGroup>(NEW))
         .merge(tried_form::<ChangeGroup>(EDIT))
 }
@@ -29,14 +28,14 @@ async fn load_edit_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm<Console>)]
 async fn create_group(name: Text, description: Text) -> UiResult {
-    let admin: Management = extract_with_state(&CreateGroup::state()).await?;
+    let admin: Management = CreateGroup::extract().await?;
     let group = admin.groups().create(&fields(&name, &description)).await?;
     Ok(done(paths::GROUP, t!("console-group-created", name = group.name)).for_id(&group.id))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm<Console>)]
 async fn change_group(id: Text, name: Text, description: Text) -> UiResult {
-    let admin: Management = extract_with_state(&ChangeGroup::state()).await?;
+    let admin: Management = ChangeGroup::extract().await?;
     admin.require(ManageAccounts)?;
     let old = admin.groups().get(id.text()).await?.name;
     let group = admin.groups().change(&old, &fields(&name, &description)).await?;

@@ -12,7 +12,7 @@ const PAGE: Page = paths::GROUPS;
 const MAX_APPLICATIONS_WIDTH: usize = 48;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {

@@ -11,7 +11,7 @@ use crate::query_string;
 const PAGE: Page = paths::ADD_MEMBERS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {

@@ -13,7 +13,7 @@ const PAGE: Page = paths::GUIDES;
 const OVERVIEW: &str = "README";
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(frame: Frame) -> Reply {

@@ -13,9 +13,9 @@ const IMPORT: Page = paths::IMPORT_TOKENS;
 const NEW: Page = paths::NEW_TOKEN;
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(IMPORT.path(), get(load_import))
-        .route(NEW.path(), get(load_new))
+    IMPORT
+        .router(load_import)
+        .merge(NEW.router(load_new))
         .merge(form::<Import>(IMPORT).upload(FileKind::Text).summary(summarize_import))
         .merge(tried_form::<Add>(NEW))
 }
@@ -33,7 +33,7 @@ async fn load_new(admin: Management, frame: Frame) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm<Console>)]
 async fn import(file: SecretText, password: SecretText) -> UiResult {
     let console = Import::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = Import::extract().await?;
     let frame = Frame::load(&console, &admin, paths::IMPORT_TOKENS).await?;
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
@@ -56,7 +56,7 @@ async fn summarize_import(admin: Management, form: Import) -> UiResult<ActionSum
 /// Adds one token. `kind` is `hotp`, or `totp-` followed by the period in seconds, as in `totp-30`.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm<Console>)]
 async fn add(serial: Text, seed: SecretText, encoding: Text, kind: Text, algorithm: Text, digits: Text) -> UiResult {
-    let admin: Management = extract_with_state(&Add::state()).await?;
+    let admin: Management = Add::extract().await?;
     admin.require(ManageAccounts)?;
 
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };

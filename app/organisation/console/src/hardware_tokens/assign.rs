@@ -21,7 +21,7 @@ pub struct Choices {
 }
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Assign>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<Assign>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -41,7 +41,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 /// keeps the chosen token.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm<Console>)]
 async fn assign(serial: Text, account: Text, search: Text, find: Text) -> UiResult {
-    let admin: Management = extract_with_state(&Assign::state()).await?;
+    let admin: Management = Assign::extract().await?;
     if find.is_checked() {
         let query = url("", &[("id", serial.text()), ("search", search.text())]);
         return Ok(Reply::redirect(PAGE).with_query(query.trim_start_matches('?')));

@@ -8,7 +8,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::HARDWARE_TOKENS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {

@@ -11,9 +11,9 @@ const TAKE_BACK: Page = paths::TAKE_BACK_TOKEN;
 const DELETE: Page = paths::DELETE_TOKEN;
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(TAKE_BACK.path(), get(load_take_back))
-        .route(DELETE.path(), get(load_delete))
+    TAKE_BACK
+        .router(load_take_back)
+        .merge(DELETE.router(load_delete))
         .merge(tried_form::<TakeBack>(LIST))
         .merge(tried_form::<DeleteToken>(LIST))
 }
@@ -44,7 +44,7 @@ fn show_in_list(serial: &str) -> Reply {
 /// Takes a token back from `account`, who is the assignee that the confirmation page showed.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm<Console>)]
 async fn take_back(serial: Text, account: Text) -> UiResult {
-    let admin: Management = extract_with_state(&TakeBack::state()).await?;
+    let admin: Management = TakeBack::extract().await?;
     admin.require(SupportAccounts)?;
     let person = admin.inspection().account(&account.text()).await?;
     admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
@@ -54,7 +54,7 @@ async fn take_back(serial: Text, account: Text) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm<Console>)]
 async fn delete_token(serial: Text) -> UiResult {
-    let admin: Management = extract_with_state(&DeleteToken::state()).await?;
+    let admin: Management = DeleteToken::extract().await?;
     admin.hardware_tokens().delete(serial.text()).await?;
     Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
 }

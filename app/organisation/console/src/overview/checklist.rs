@@ -22,7 +22,7 @@ pub fn routes() -> Router<Console> {
 
 #[server(prefix = "/forms", endpoint = "admin/hide-checklist", protocol = HtmlForm<Console>)]
 async fn hide_checklist() -> UiResult {
-    let admin: Management = extract_with_state(&HideChecklist::state()).await?;
+    let admin: Management = HideChecklist::extract().await?;
     admin.overview().hide_checklist().await?;
     Ok(done(Page::ADMIN, t!("console-checklist-hidden")))
 }

@@ -30,7 +30,7 @@ struct Report {
 }
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(checklist::routes())
+    PAGE.router(load_page).merge(checklist::routes())
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {

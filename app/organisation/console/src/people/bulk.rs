@@ -26,7 +26,7 @@ const MAX_SUMMARIZED: usize = 50;
 
 pub fn routes() -> Router<Console> {
     let change = form::<ChangePeople>(PAGE).query(|form| page_query(&form.page, &form.people)).summary(summarize);
-    Router::new().route(PAGE.path(), get(load_page)).merge(change)
+    PAGE.router(load_page).merge(change)
 }
 
 /// An action that waits for confirmation.
@@ -107,7 +107,7 @@ fn parse_group(action: AccountAction, name: &str) -> Result<Option<GroupName>, A
 #[server(prefix = "/forms", endpoint = "admin/people/change", protocol = HtmlForm<Console>)]
 async fn change_people(action: Text, to: Text, people: Text, page: Text, next: Text) -> UiResult {
     let console = ChangePeople::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = ChangePeople::extract().await?;
     let frame = Frame::load(&console, &admin, PAGE).await?;
     let list_query = ListQuery::parse(&page_query(&page, &people));
     Ok(Box::pin(apply(&admin, frame, action.text(), to.text(), people.text(), &list_query, next.text())).await?)

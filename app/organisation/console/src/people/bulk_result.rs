@@ -12,7 +12,7 @@ use crate::query_string;
 const PAGE: Page = paths::BULK_RESULT;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 /// The results of a bulk action, which reach the page as a flash message. People's names are left out, because they

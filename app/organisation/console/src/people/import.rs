@@ -26,8 +26,7 @@ const MAX_SUMMARIZED_BYTES: usize = 12 * 1024;
 const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben@example.org,Ben Cole,staff";
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(form::<Preview>(PAGE).upload(FileKind::Text))
         .merge(form::<Import>(PAGE).upload(FileKind::Text).summary(summarize))
 }
@@ -40,7 +39,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 #[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm<Console>)]
 async fn preview(file: SecretText, #[server(default)] groups: Vec<String>) -> UiResult {
     let console = Preview::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = Preview::extract().await?;
     let groups = parse_groups(&groups.join(","), &[])?;
     show_preview(&console, &admin, file.text(), &groups, FlashMessage::default()).await
 }
@@ -48,7 +47,7 @@ async fn preview(file: SecretText, #[server(default)] groups: Vec<String>) -> Ui
 #[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm<Console>)]
 async fn import(file: SecretText, digest: Text, #[server(default)] groups: Vec<String>) -> UiResult {
     let console = Import::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = Import::extract().await?;
 
     let groups = parse_groups(&groups.join(","), &[])?;
     let frame = Frame::load(&console, &admin, PAGE).await?;

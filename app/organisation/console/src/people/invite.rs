@@ -25,7 +25,7 @@ const LIST_MAXLENGTH: usize = 10_000;
 const CONFIRM: &str = "confirm";
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Invite>(PAGE).summary(summarize))
+    PAGE.router(load_page).merge(form::<Invite>(PAGE).summary(summarize))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -55,7 +55,7 @@ async fn invite(
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
     let console = Invite::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = Invite::extract().await?;
     admin.require(SupportAccounts)?;
     let form = Invite { address, name, username, language, end_date, note, named_addresses, groups, user_names };
     let invitees = read_form(&admin, &form)?;

@@ -23,7 +23,7 @@ const PAGE: Page = paths::PEOPLE;
 const MAX_GROUPS_WIDTH: usize = 16;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(admin: Management, mut frame: Frame) -> UiResult {

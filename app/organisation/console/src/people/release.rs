@@ -6,7 +6,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Release>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<Release>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -16,7 +16,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm<Console>)]
 async fn release(address: Text) -> UiResult {
-    let admin: Management = extract_with_state(&Release::state()).await?;
+    let admin: Management = Release::extract().await?;
     admin.accounts().release_address(&parse(address.text(), Field::Address)?).await?;
     Ok(done(paths::INVITE, t!("console-release", "done", address = address.text().trim())))
 }

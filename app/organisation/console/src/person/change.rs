@@ -62,7 +62,7 @@ pub fn button(action: AccountAction, context: &PersonContext, kind: Kind) -> Opt
 
 #[server(prefix = "/forms", endpoint = "admin/person/change", protocol = HtmlForm<Console>)]
 pub(crate) async fn change_person(id: Text, action: Text, item: Text) -> UiResult {
-    let admin: Management = extract_with_state(&ChangePerson::state()).await?;
+    let admin: Management = ChangePerson::extract().await?;
     let action = parse_action(action.text()).ok_or(UiError::BadRequest)?;
     admin.require(action.permission())?;
     let account = admin.inspection().account(&id.text()).await?;

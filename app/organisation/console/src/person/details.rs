@@ -10,7 +10,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::PERSON_DETAILS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<SetDetails>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<SetDetails>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -72,7 +72,7 @@ fn address_field(context: &PersonContext) -> AnyView {
 /// `address` keeps the current address.
 #[server(prefix = "/forms", endpoint = "admin/person/details", protocol = HtmlForm<Console>)]
 async fn set_details(id: Text, name: Text, shown_name: Text, address: Text) -> UiResult {
-    let admin: Management = extract_with_state(&SetDetails::state()).await?;
+    let admin: Management = SetDetails::extract().await?;
     let name = edited_name(&name, &shown_name);
     let address = address.optional();
     admin.require(if address.is_some() { ManageAccounts } else { SupportAccounts })?;

@@ -15,10 +15,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::PERSON_END_DATE;
 
 pub fn routes() -> Router<Console> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
-        .merge(tried_form::<SetEndDate>(PAGE))
-        .merge(tried_form::<RemoveEndDate>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<SetEndDate>(PAGE)).merge(tried_form::<RemoveEndDate>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -68,7 +65,7 @@ fn removal_form(context: &PersonContext) -> AnyView {
 
 #[server(prefix = "/forms", endpoint = "admin/person/end-date", protocol = HtmlForm<Console>)]
 async fn set_end_date(id: Text, end_date: Text) -> UiResult {
-    let admin: Management = extract_with_state(&SetEndDate::state()).await?;
+    let admin: Management = SetEndDate::extract().await?;
     admin.require(SupportAccounts)?;
     let ends_at = parse_end_date(end_date.text(), admin.time_zone())?;
     save(&admin, id.text(), Some(ends_at)).await
@@ -76,7 +73,7 @@ async fn set_end_date(id: Text, end_date: Text) -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "admin/person/remove-end-date", protocol = HtmlForm<Console>)]
 async fn remove_end_date(id: Text) -> UiResult {
-    let admin: Management = extract_with_state(&RemoveEndDate::state()).await?;
+    let admin: Management = RemoveEndDate::extract().await?;
     admin.require(SupportAccounts)?;
     save(&admin, id.text(), None).await
 }

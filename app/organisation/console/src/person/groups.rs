@@ -11,7 +11,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::PERSON_GROUPS;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<SetGroups>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<SetGroups>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -46,7 +46,7 @@ async fn set_groups(
     #[server(default)] group: Vec<String>,
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
-    let admin: Management = extract_with_state(&SetGroups::state()).await?;
+    let admin: Management = SetGroups::extract().await?;
     admin.require(ManageAccounts)?;
     let account = admin.inspection().account(&id.text()).await?;
 

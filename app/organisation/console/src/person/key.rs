@@ -10,7 +10,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::PERSON_KEY;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<ApprovePersonKey>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<ApprovePersonKey>(PAGE))
 }
 
 /// Returns whether to offer the form that approves a passkey. The admin must be allowed to approve, and the person must
@@ -49,7 +49,7 @@ pub fn view(context: &PersonContext) -> Subpage {
 
 #[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm<Console>)]
 async fn approve_person_key(id: Text, approval_code: Text) -> UiResult {
-    let admin: Management = extract_with_state(&ApprovePersonKey::state()).await?;
+    let admin: Management = ApprovePersonKey::extract().await?;
     let account = admin.inspection().account(&id.text()).await?;
     admin.accounts().approve_passkey(&id.text(), approval_code.text().trim()).await?;
     Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))

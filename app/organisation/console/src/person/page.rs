@@ -17,7 +17,7 @@ use crate::prelude::*;
 const PAGE: Page = paths::PERSON;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 pub enum Tab {

@@ -12,7 +12,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::PERSON_RECOVERY;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<Recover>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<Recover>(PAGE))
 }
 
 pub fn is_offered(context: &PersonContext) -> bool {
@@ -71,7 +71,7 @@ pub fn view(context: &PersonContext) -> Subpage {
 #[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm<Console>)]
 async fn recover(id: Text, #[server(default)] lost: Vec<String>) -> UiResult {
     let console = Recover::state();
-    let admin: Management = extract_with_state(&console).await?;
+    let admin: Management = Recover::extract().await?;
 
     admin.require(SupportAccounts)?;
     // Load everything before issuing the link. The link is shown only once, so an error afterwards would lose it.

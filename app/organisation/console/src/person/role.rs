@@ -12,7 +12,7 @@ use crate::trial::tried_form;
 const PAGE: Page = paths::PERSON_ROLE;
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(tried_form::<GrantRole>(PAGE))
+    PAGE.router(load_page).merge(tried_form::<GrantRole>(PAGE))
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
@@ -55,7 +55,7 @@ pub fn role_label(context: &PersonContext) -> String {
 
 #[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm<Console>)]
 async fn grant_role(id: Text, role: Text, approval_code: Text) -> UiResult {
-    let admin: Management = extract_with_state(&GrantRole::state()).await?;
+    let admin: Management = GrantRole::extract().await?;
     admin.require(ManageRoles)?;
     let account = admin.inspection().account(&id.text()).await?;
     let role = parse(role.text(), Field::Role)?;

@@ -32,7 +32,7 @@ pub struct SignedInView {
 }
 
 pub fn routes() -> Router<CompanyPages> {
-    Router::new().route(paths::SAMPLE_APPLICATION.path(), get(load_page))
+    paths::SAMPLE_APPLICATION.router(load_page)
 }
 
 async fn load_page(visitor: Visitor, State(CompanyPages { company, provider, .. }): State<CompanyPages>) -> UiResult {

@@ -12,7 +12,7 @@ use crate::company::{EMPLOYEE, NAME};
 pub const PAGE: Page = Page::SAMPLE_COMPANY;
 
 pub fn routes() -> Router<CompanyPages> {
-    Router::new().route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
 }
 
 async fn load_page(visitor: Visitor, State(CompanyPages { company, .. }): State<CompanyPages>) -> UiResult {

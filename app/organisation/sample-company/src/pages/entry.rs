@@ -21,8 +21,8 @@ pub enum Loss {
 }
 
 pub fn routes() -> Router<CompanyPages> {
-    Router::new()
-        .route(paths::SAMPLE_EMPLOYEE.path(), get(load_confirmation))
+    paths::SAMPLE_EMPLOYEE
+        .router(load_confirmation)
         .merge(form::<SignInAsEmployee>(COMPANY_PAGE).session(StartSession::Always))
         .merge(form::<OpenConsole>(COMPANY_PAGE).session(StartSession::Always))
 }

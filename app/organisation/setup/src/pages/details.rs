@@ -14,7 +14,7 @@ use crate::service::AdministratorDetails;
 const PAGE: Page = paths::SETUP;
 
 pub(super) fn routes() -> Router<SetupPages> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<SaveDetails>(PAGE).session(StartSession::Always))
+    PAGE.router(load_page).merge(form::<SaveDetails>(PAGE).session(StartSession::Always))
 }
 
 async fn load_page(visitor: Visitor, State(SetupPages { setup, process }): State<SetupPages>) -> UiResult {

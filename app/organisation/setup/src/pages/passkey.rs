@@ -28,8 +28,7 @@ const PAGE: Page = Page::SETUP_PASSKEY;
 const OPTIONS: &str = "/setup/passkey-options";
 
 pub(super) fn routes() -> Router<SetupPages> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(form::<CreateAdministrator>(PAGE).session(StartSession::Always))
         .route(OPTIONS, post(passkey_options))
 }

@@ -16,9 +16,7 @@ const LIFETIMES: [&str; 4] = ["30", "90", DEFAULT_LIFETIME, "forever"];
 const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Router<ForwardAuth> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
-        .merge(form::<Create>(PAGE).summary(summarize).followed_by(Page::SECURITY))
+    PAGE.router(load_page).merge(form::<Create>(PAGE).summary(summarize).followed_by(Page::SECURITY))
 }
 
 async fn load_page(me: SignedIn, State(forward_auth): State<ForwardAuth>) -> UiResult {

@@ -36,7 +36,7 @@ const REDIRECT_LOOP_WINDOW: Duration = Duration::from_secs(30);
 pub fn routes() -> Router<ForwardAuth> {
     // If the session has expired, silently start a new one. No message is needed, because the sign-in page explains why
     // the person has to sign in.
-    Router::new().route(PAGE.path(), get(load_page).layer(Extension(StartSession::OrTransient)))
+    PAGE.router(load_page).route_layer(Extension(StartSession::OrTransient))
 }
 
 async fn load_page(visitor: Visitor, State(forward_auth): State<ForwardAuth>) -> UiResult {

@@ -30,7 +30,7 @@ pub(super) const START_PATH: &str = "/postern-gate/pass/start/";
 const CODE_PAGE: Page = Page::FORWARD_AUTH_CODE;
 
 pub(super) fn routes() -> Router<ForwardAuth> {
-    Router::new().route(CODE_PAGE.path(), get(redirect_with_code).layer(Extension(StartSession::Never)))
+    CODE_PAGE.router(redirect_with_code).route_layer(Extension(StartSession::Never))
 }
 
 impl ForwardAuth {

@@ -23,8 +23,7 @@ pub(super) struct ConnectServices {
 
 /// Returns the page and its form.
 pub fn pages(radius: Radius, accounts: Accounts) -> Router {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(form::<UnlockApplication>(PAGE).summary(summarize))
         .with_state(ConnectServices { radius, accounts })
 }

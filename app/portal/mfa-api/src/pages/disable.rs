@@ -30,12 +30,11 @@ const SELECTED_API_KEY: &str = "/api-keys/disable/which";
 const FORM_SCOPE: &str = "api-keys/disable";
 
 pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(code_forms(FORM_SCOPE, FormTarget::new(identity, PAGE, CodeForm::DisableApiKey)))
         .merge(form::<Disable>(PAGE).summary(summarize_disable))
         .merge(form::<SendCode>(PAGE))
-        .route(paths::DISABLE_BY_SECRET.path(), get(load_disable_by_secret_page))
+        .merge(paths::DISABLE_BY_SECRET.router(load_disable_by_secret_page))
         .merge(form::<DisableBySecret>(paths::DISABLE_BY_SECRET))
 }
 

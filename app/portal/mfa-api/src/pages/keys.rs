@@ -23,8 +23,7 @@ const PAGE: Page = Page::API_KEYS;
 const FORM_SCOPE: &str = "api-keys";
 
 pub fn routes(identity: &IdentityServices) -> Router<MfaApi> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(email::forms(FORM_SCOPE, FormTarget::new(identity, PAGE, CodeForm::ApiKeys)))
         .merge(form::<RequestKey>(PAGE))
 }

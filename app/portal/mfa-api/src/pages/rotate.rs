@@ -12,7 +12,7 @@ use crate::transfer::Rotation;
 const PAGE: Page = paths::ROTATE_API_KEY;
 
 pub fn routes() -> Router<MfaApi> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Rotate>(PAGE))
+    PAGE.router(load_page).merge(form::<Rotate>(PAGE))
 }
 
 async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult {

@@ -18,7 +18,7 @@ use crate::service::Quorum;
 use crate::shared_secret::{SecretError, SharedSecret};
 
 pub fn routes() -> Router<Quorum> {
-    Router::new().route(paths::SPLIT.path(), get(load_page)).merge(sessionless_form::<SplitSecret>())
+    paths::SPLIT.router(load_page).merge(sessionless_form::<SplitSecret>())
 }
 
 async fn load_page(_: QuorumCreator, State(quorum): State<Quorum>) -> UiResult {

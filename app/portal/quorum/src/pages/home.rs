@@ -18,7 +18,7 @@ const EXAMPLE_PEOPLE: [(&str, bool); 5] =
     [("Ada", true), ("Ben", true), ("Carmen", false), ("Dev", true), ("Elin", false)];
 
 pub fn routes() -> Router<Quorum> {
-    Router::new().route(Page::QUORUM.path(), get(load_page)).merge(sessionless_form::<TrySample>().below_page())
+    Page::QUORUM.router(load_page).merge(sessionless_form::<TrySample>().below_page())
 }
 
 async fn load_page(_: QuorumCreator, State(quorum): State<Quorum>) -> UiResult {

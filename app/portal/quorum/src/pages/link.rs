@@ -12,7 +12,7 @@ use crate::paths;
 use crate::service::Quorum;
 
 pub fn routes() -> Router<Quorum> {
-    Router::new().route(paths::APPROVE.path(), get(load_page)).merge(sessionless_form::<OpenRequest>())
+    paths::APPROVE.router(load_page).merge(sessionless_form::<OpenRequest>())
 }
 
 async fn load_page() -> UiResult {

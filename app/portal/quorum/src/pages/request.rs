@@ -17,10 +17,10 @@ use crate::service::{Quorum, QuorumSessionRequest, RedealRequest};
 const SCRIPTS: &[&str] = &["countdown.js", SCAN_SCRIPT, SEND_SCRIPT];
 
 pub fn routes() -> Router<Quorum> {
-    Router::new()
-        .route(Page::QUORUM_REQUEST.path(), get(load_code_request))
+    Page::QUORUM_REQUEST
+        .router(load_code_request)
         .merge(sessionless_form::<RequestCodes>())
-        .route(paths::REDEAL.path(), get(load_redeal))
+        .merge(paths::REDEAL.router(load_redeal))
         .merge(sessionless_form::<RequestRedeal>())
 }
 

@@ -14,7 +14,7 @@ const MAX_EVENTS: usize = 20;
 const MAX_EVENTS_PER_KIND: usize = 5;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new().route(Page::ACTIVITY.path(), get(load_page))
+    Page::ACTIVITY.router(load_page)
 }
 
 async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {

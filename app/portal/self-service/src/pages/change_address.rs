@@ -14,8 +14,7 @@ use crate::service::Accounts;
 const PAGE: Page = Page::CHANGE_ADDRESS;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(form::<SendCode>(PAGE).summary(summarize_send_code))
         .merge(form::<VerifyCode>(PAGE).summary(summarize_verify_code))
         .merge(form::<ResendCode>(PAGE))

@@ -17,8 +17,8 @@ const PAGE: Page = paths::CONFIRM_TOKEN;
 
 /// Returns the page on which people confirm their hardware tokens.
 pub fn routes() -> Router<AccountPages> {
-    Router::new()
-        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+    PAGE.router(load_page)
+        .route_layer(map_response(keep_opener))
         .merge(form::<Confirm>(PAGE).query(|form| id_query(form.serial.text())).summary(summarize))
 }
 

@@ -14,7 +14,7 @@ use crate::service::Accounts;
 const PAGE: Page = paths::DELETE_ACCOUNT;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<Delete>(PAGE).summary(summarize))
+    PAGE.router(load_page).merge(form::<Delete>(PAGE).summary(summarize))
 }
 
 async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {

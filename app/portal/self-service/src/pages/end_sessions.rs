@@ -9,9 +9,7 @@ use crate::paths;
 use crate::service::Accounts;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new()
-        .route(paths::END_SESSIONS.path(), get(load_page))
-        .merge(form::<EndOthers>(Page::SECURITY).summary(summarize))
+    paths::END_SESSIONS.router(load_page).merge(form::<EndOthers>(Page::SECURITY).summary(summarize))
 }
 
 async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {

@@ -16,9 +16,7 @@ use crate::suggestion::Suggestion;
 const PAGE: Page = Page::ACCOUNT;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new()
-        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
-        .merge(form::<DismissSuggestion>(PAGE))
+    PAGE.router(load_page).route_layer(map_response(keep_opener)).merge(form::<DismissSuggestion>(PAGE))
 }
 
 /// An optional Leptos context that replaces the suggestion at the top of the page with another view. The demo uses it

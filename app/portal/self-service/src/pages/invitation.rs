@@ -17,7 +17,7 @@ const MAX_APPLICATIONS: usize = 8;
 
 /// Returns the page that accepts an invitation.
 pub fn routes() -> Router<AccountPages> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<AcceptInvitation>(PAGE).session(StartSession::Always))
+    PAGE.router(load_page).merge(form::<AcceptInvitation>(PAGE).session(StartSession::Always))
 }
 
 async fn load_page(visitor: Visitor, State(AccountPages { sign_in, accounts, .. }): State<AccountPages>) -> UiResult {

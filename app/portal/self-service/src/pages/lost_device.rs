@@ -22,7 +22,7 @@ use crate::service::Accounts;
 const PAGE: Page = Page::LOST_DEVICE;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new().route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+    PAGE.router(load_page).route_layer(map_response(keep_opener))
 }
 
 /// The view model of the page.

@@ -13,8 +13,7 @@ use crate::service::Accounts;
 const PAGE: Page = Page::PROFILE;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
+    PAGE.router(load_page)
         .merge(form::<SetName>(PAGE).summary(summarize_set_name))
         // Register the export form without a summary, which stops it from being resubmitted automatically after a
         // step-up. The response is a download, so resubmitting it would leave the browser on the step-up page.

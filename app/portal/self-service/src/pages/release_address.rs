@@ -11,9 +11,7 @@ use crate::service::Accounts;
 const PAGE: Page = paths::RELEASE_ADDRESS;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new()
-        .route(PAGE.path(), get(load_page))
-        .merge(form::<ReleaseAddress>(PAGE).summary(summarize_release_address))
+    PAGE.router(load_page).merge(form::<ReleaseAddress>(PAGE).summary(summarize_release_address))
 }
 
 async fn load_page(_: Enrolled) -> UiResult {

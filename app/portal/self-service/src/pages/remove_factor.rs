@@ -15,7 +15,7 @@ const PAGE: Page = Page::REMOVE_FACTOR;
 
 pub fn routes() -> Router<AccountPages> {
     // Errors are shown on the security page, because the factor may no longer exist.
-    Router::new().route(PAGE.path(), get(load_page)).merge(form::<RemoveFactor>(Page::SECURITY).summary(summarize))
+    PAGE.router(load_page).merge(form::<RemoveFactor>(Page::SECURITY).summary(summarize))
 }
 
 async fn load_page(me: SignedIn) -> UiResult {

@@ -11,7 +11,7 @@ const PAGE: Page = paths::RENAME_FACTOR;
 
 pub fn routes() -> Router<AccountPages> {
     let rename = form::<Rename>(PAGE).query(|form| format!("factor={}", form.factor.text())).summary(summarize_rename);
-    Router::new().route(PAGE.path(), get(load_page)).merge(rename)
+    PAGE.router(load_page).merge(rename)
 }
 
 async fn load_page(me: SignedIn) -> UiResult {

@@ -28,8 +28,8 @@ const RESULT_PARAMETER: &str = "form";
 const ALL_MINE: &str = "none";
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new()
-        .route(PAGE.path(), get(load_page).layer(Extension(StartSession::OrTransient)))
+    PAGE.router(load_page)
+        .route_layer(Extension(StartSession::OrTransient))
         .merge(sessionless_form::<ChooseStart>())
         .merge(form::<RestoreAddress>(PAGE).session(StartSession::Always))
         .merge(form::<Report>(PAGE).session(StartSession::OrTransient))

@@ -30,8 +30,9 @@ const SCOPE: &str = "account/keep";
 
 /// Returns the page that saves a visitor's factors to a new account.
 pub fn routes(services: &AccountPages, factors: &FactorCatalog) -> Router<AccountPages> {
-    let mut router = Router::new()
-        .route(PAGE.path(), get(load_page).layer(Extension(StartSession::IfNoCookie)))
+    let mut router = PAGE
+        .router(load_page)
+        .route_layer(Extension(StartSession::IfNoCookie))
         .merge(form::<CreateAccount>(PAGE))
         .merge(form::<SkipFactor>(PAGE))
         .merge(email::forms(SCOPE, FormTarget::new(&services.accounts.identity, PAGE, CodeForm::ConfirmAddress)));

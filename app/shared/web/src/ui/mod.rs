@@ -66,7 +66,7 @@ pub use forms::multipart::{FileKind, decode_text};
 pub use forms::page::FormPage;
 pub use forms::refused::RefusedForm;
 pub use forms::route::{FormRoute, form, sessionless_form, upload_paths};
-pub use forms::server_form::{HtmlForm, ServerForm, action, extract, extract_with_state, pages_above_forms};
+pub use forms::server_form::{HtmlForm, ServerForm, action, extract, pages_above_forms};
 pub use opener::{KeepOpener, keep_opener};
 pub use reply::{Reply, UiResult, sign_in_first};
 pub use request::{FormBody, query, request_parts};
@@ -103,8 +103,7 @@ pub mod prelude {
     pub use super::site::{Site, contact, holds_emails, site};
     pub use super::{
         ActionSummary, Enrolled, FactorOwner, FileKind, FormField, FormPage, HtmlForm, Reply, SecretText, ServerForm,
-        SignedIn, Text, UiError, UiResult, Visitor, action, extract, extract_with_state, form, keep_opener,
-        sessionless_form,
+        SignedIn, Text, UiError, UiResult, Visitor, action, extract, form, keep_opener, sessionless_form,
     };
     pub use super::{next_page, returning_to, with_return_address};
     pub use crate::field;

@@ -3,6 +3,9 @@
 
 use std::fmt;
 
+use axum::Router;
+use axum::handler::Handler;
+use axum::routing::get;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -44,6 +47,11 @@ impl Page {
     /// Returns the path, which begins with `/` and has no query string.
     pub const fn path(self) -> &'static str {
         self.0
+    }
+
+    /// Returns a router that shows this page with `handler`.
+    pub fn router<T: 'static, S: Clone + Send + Sync + 'static>(self, handler: impl Handler<T, S>) -> Router<S> {
+        Router::new().route(self.0, get(handler))
     }
 
     /// Returns the path with a query string, which must be encoded and may be empty.

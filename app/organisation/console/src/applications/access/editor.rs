@@ -17,7 +17,7 @@ use crate::prelude::*;
 const METHODS: [&str; 6] = ["GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
 pub fn routes() -> Router<Console> {
-    Router::new().route(paths::PATH_RULE.path(), get(load_page))
+    paths::PATH_RULE.router(load_page)
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {

@@ -24,7 +24,7 @@ const NOW: &str = "now";
 
 pub fn routes() -> Router<Console> {
     let save = tried_form::<SaveAccess>(PAGE).query(|form| form.draft.text().to_owned());
-    Router::new().route(PAGE.path(), get(load_page)).merge(save)
+    PAGE.router(load_page).merge(save)
 }
 
 /// The title of the review page, and the label and style of the button that confirms the change.
@@ -188,7 +188,7 @@ async fn save_access(
     remind: Text,
     enrol: Text,
 ) -> UiResult {
-    let admin: Management = extract_with_state(&SaveAccess::state()).await?;
+    let admin: Management = SaveAccess::extract().await?;
 
     let draft = Draft::parse(draft.text()).ok_or(UiError::BadRequest)?;
     let level_start = match start.text() {

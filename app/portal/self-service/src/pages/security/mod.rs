@@ -25,7 +25,7 @@ use crate::suggestion::FEW_RECOVERY_CODES;
 const PAGE: Page = Page::SECURITY;
 
 pub fn routes() -> Router<AccountPages> {
-    Router::new().route(PAGE.path(), get(load_page)).merge(methods::routes()).merge(devices::routes())
+    PAGE.router(load_page).merge(methods::routes()).merge(devices::routes())
 }
 
 /// The view model of the page.

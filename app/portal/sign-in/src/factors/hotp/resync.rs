@@ -13,8 +13,8 @@ use crate::paths;
 const PAGE: Page = Page::RESYNC_TOKEN;
 
 pub(super) fn routes(identity: &IdentityServices) -> Router {
-    Router::new()
-        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+    PAGE.router(load_page)
+        .route_layer(map_response(keep_opener))
         .merge(form::<ResyncToken>(PAGE).followed_by(Page::ACCOUNT))
         .with_state(FormScope::new(KIND, Page::SECURITY, identity))
 }

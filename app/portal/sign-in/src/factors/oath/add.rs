@@ -25,8 +25,8 @@ pub fn routes<S: OathSetting>(identity: &IdentityServices) -> Router {
         .at(form_scope(&S::KIND))
         .summary(async |_: SignedIn, _| Ok(ActionSummary::add_factor()));
 
-    Router::new()
-        .route(page.path(), get(load_page::<S>).layer(map_response(keep_opener)))
+    page.router(load_page::<S>)
+        .route_layer(map_response(keep_opener))
         .merge(begin_adding)
         .merge(form::<Check>(page).at(form_scope(&S::KIND)).followed_by(Page::ACCOUNT))
         .with_state(FormScope::new(S::KIND, page, identity))

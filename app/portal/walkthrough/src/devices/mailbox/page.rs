@@ -8,7 +8,7 @@ use postern_identity::email::DemoOutbox;
 use postern_web::ui::prelude::*;
 
 pub fn routes() -> Router<DemoOutbox> {
-    Router::new().route(Page::OUTBOX.path(), get(load_page))
+    Page::OUTBOX.router(load_page)
 }
 
 async fn load_page(visitor: Visitor, State(outbox): State<DemoOutbox>) -> UiResult {

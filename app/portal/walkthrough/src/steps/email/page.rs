@@ -24,8 +24,9 @@ const SCRIPTS: &[&str] = &["countdown.js"];
 const SCOPE: &str = "email-code";
 
 pub fn routes(identity: &IdentityServices) -> Router {
-    let mut router = Router::new()
-        .route(PAGE.path(), get(load_page).layer(Extension(StartSession::Always)))
+    let mut router = PAGE
+        .router(load_page)
+        .route_layer(Extension(StartSession::Always))
         .merge(email::forms(SCOPE, FormTarget::new(identity, PAGE, CodeForm::ConfirmAddress)));
     if identity.backend.settings.is_demo {
         router = router.merge(form::<StartDemo>(PAGE).session(StartSession::Always));

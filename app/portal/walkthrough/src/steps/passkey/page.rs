@@ -19,8 +19,9 @@ use crate::progress::{NextStep, NextStepButton, with_rail};
 const SCRIPTS: &[&str] = &["countdown.js", "webauthn.js", PASSKEYS_SCRIPT];
 
 pub fn routes(identity: &IdentityServices) -> Router {
-    let mut router = Router::new()
-        .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
+    let mut router = PAGE
+        .router(load_page)
+        .route_layer(map_response(keep_opener))
         .merge(form::<Register>(PAGE).summary(async |_: SignedIn, _| Ok(ActionSummary::add_factor())))
         .merge(form::<Authenticate>(PAGE))
         .merge(form::<Rename>(PAGE).summary(summarize_rename))

@@ -28,7 +28,7 @@ use url::form_urlencoded;
 use super::input::decode;
 use super::multipart::{self, FileKind};
 use super::refused::RefusedForm;
-use super::server_form::{ServerForm, action, call_server_fn, extract_with_state};
+use super::server_form::{ServerForm, action, call_server_fn};
 use super::submission::submit_once;
 use crate::api::media_type;
 use crate::session::{ActiveSession, LazySession, ReportsChange, StartSession};
@@ -163,7 +163,7 @@ impl<F: ServerForm> FormRoute<F> {
     {
         self.page().summarize = Some(Box::new(move |body| {
             let form = decode(body)?;
-            Some(Box::pin(async move { summarize(extract_with_state(&F::state()).await?, form).await }))
+            Some(Box::pin(async move { summarize(F::extract().await?, form).await }))
         }));
         self
     }

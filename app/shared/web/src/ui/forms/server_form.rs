@@ -66,6 +66,12 @@ pub trait ServerForm: ServerFn + Serialize + DeserializeOwned + 'static {
         let State(state) = use_context().expect("the route of the form provides its state");
         state
     }
+
+    /// Like [`extract`], for an extractor that needs the [state](Self::state) of the form.
+    fn extract<T: FromRequestParts<Self::State, Rejection: Into<UiError>>>() -> impl Future<Output = UiResult<T>> + Send
+    {
+        async { extract_with_state(&Self::state()).await }
+    }
 }
 
 impl<F, S> ServerForm for F
@@ -85,11 +91,7 @@ pub async fn extract<T: FromRequestParts<(), Rejection: Into<UiError>>>() -> UiR
     extract_with_state(&()).await
 }
 
-/// Like [`extract`], for an extractor that needs the [state](ServerForm::state) of the form.
-///
-/// # Errors
-/// Returns the extractor's rejection.
-pub async fn extract_with_state<T, S>(state: &S) -> UiResult<T>
+async fn extract_with_state<T, S>(state: &S) -> UiResult<T>
 where
     T: FromRequestParts<S, Rejection: Into<UiError>>,
     S: Send + Sync,
