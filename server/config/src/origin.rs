@@ -1,8 +1,8 @@
 //! The public origin: the address at which browsers reach the portal, and to which passkeys are bound.
 
-use std::fmt;
 use std::net::SocketAddr;
 
+use derive_more::Display;
 use postern_identity::settings::{Reader, expected, parse};
 use url::{Host, Url};
 
@@ -20,7 +20,8 @@ pub(super) fn listen_address(reader: &Reader) -> Option<SocketAddr> {
 }
 
 /// An origin as `scheme://host[:port]`, without the port where it is the scheme's default.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Display)]
+#[display("{ascii}")]
 pub struct PublicOrigin {
     ascii: String,
     host: String,
@@ -114,12 +115,6 @@ impl PublicOrigin {
 /// Formats the error for an invalid origin.
 fn invalid(description: &str, text: &str) -> String {
     expected(format!("{description}, such as https://mfa.example.org"), text)
-}
-
-impl fmt::Display for PublicOrigin {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.ascii)
-    }
 }
 
 #[cfg(test)]

@@ -161,7 +161,6 @@ struct Ready {
     get,
     path = "/healthz",
     operation_id = "alive",
-    security(()),
     responses((status = OK, description = "The process is alive.", body = Alive), ErrorResponses<AnyRoute>),
 )]
 async fn alive() -> Json<Alive> {
@@ -173,7 +172,6 @@ async fn alive() -> Json<Alive> {
     get,
     path = "/readyz",
     operation_id = "ready",
-    security(()),
     responses(
         // The common errors come first, so that the 503 response below replaces the generic one.
         ErrorResponses<AnyRoute>,

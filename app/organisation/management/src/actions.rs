@@ -85,7 +85,7 @@ impl Management {
             }
             AccountAction::RemoveGroup => (!is_member?).then_some(Skip::NotMember),
             AccountAction::SendInvitation | AccountAction::ResendInvitation | AccountAction::RevokeInvitation => {
-                skip_invitation(action, user, self.admin.backend.now())
+                skip_invitation(action, user, self.admin.now())
             }
             AccountAction::Remind => {
                 let refusal = self.email().check_reminder(user, &Reminder::SECOND_FACTOR).err()?;

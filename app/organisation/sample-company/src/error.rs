@@ -1,12 +1,14 @@
 //! The reasons why a visitor cannot use the sample company.
 
+use derive_more::From;
 use postern_core::engine::{self, ProductRefusal};
 use postern_core::model::Refusal;
 use postern_web::ui::FlashRefusal;
 use serde::{Deserialize, Serialize};
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, From)]
 pub enum CompanyRefusal {
+    #[from]
     Shared(Refusal),
     /// Another instance is creating the company, or is signing somebody in as the employee.
     Busy,
@@ -25,12 +27,6 @@ pub enum CompanyRefusal {
 pub type UseCaseError = engine::UseCaseError<CompanyRefusal>;
 
 pub type Result<T, E = UseCaseError> = std::result::Result<T, E>;
-
-impl From<Refusal> for CompanyRefusal {
-    fn from(refusal: Refusal) -> Self {
-        Self::Shared(refusal)
-    }
-}
 
 impl ProductRefusal for CompanyRefusal {}
 

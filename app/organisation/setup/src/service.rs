@@ -116,7 +116,7 @@ impl Setup {
         id: UserId,
         details: &AdministratorDetails,
     ) -> Result<()> {
-        if self.identity.repository.find_by_address(&details.address, self.identity.backend.now()).await?.is_some() {
+        if self.identity.repository.find_by_address(&details.address, self.identity.now()).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
         if self.identity.repository.address_owner(tx, &details.address).await?.is_some() {
@@ -158,8 +158,7 @@ impl Setup {
         let challenge_hash = ceremony.challenge_hash();
         let pending = PendingPasskey { id, details, ceremony };
         let scope = (&*self.hash(ticket), CeremonyKind::Registration);
-        ceremony::store(&self.identity.backend.records, scope, &challenge_hash, &pending, self.identity.backend.now())
-            .await?;
+        ceremony::store(&self.identity.backend.records, scope, &challenge_hash, &pending, self.identity.now()).await?;
         Ok(options)
     }
 
@@ -174,7 +173,7 @@ impl Setup {
         let challenge_hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
         let scope = (&*self.hash(ticket), CeremonyKind::Registration);
         let pending =
-            ceremony::take(&self.identity.backend.records, scope, &challenge_hash, self.identity.backend.now()).await?;
+            ceremony::take(&self.identity.backend.records, scope, &challenge_hash, self.identity.now()).await?;
         let PendingPasskey { id, details, ceremony } =
             pending.ok_or(Refusal::BadRegistration(PasskeyError::NoCeremony))?;
         let passkey = passkey::verify_registration(&ceremony, response)
@@ -194,7 +193,7 @@ impl Setup {
         context: &SessionContext,
         new: NewAdministrator,
     ) -> Result<CompletedSignIn> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let signed_in_context = self.identity.sessions.account_context(context, new.id, now);
         let device = self.identity.sessions.new_device(new.id, &User::default(), &context.browser).await?;
         let outcome = self.commit(&signed_in_context, device, &new).await;
@@ -206,7 +205,7 @@ impl Setup {
     /// Stores the account. `context` is that of the administrator's new session.
     async fn commit(&self, context: &SessionContext, device: SignInDevice, new: &NewAdministrator) -> Result<()> {
         let AdministratorDetails { name, address, .. } = &new.details;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let key_name = default_name(&[], &new.passkey);
         let key = FactorRecord::confirmed(
             self.identity.backend.entropy.id(),

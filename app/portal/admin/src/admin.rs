@@ -13,7 +13,7 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction, TransactionBody};
 use postern_core::factor::{Factors, passkey};
 use postern_core::model::{
-    FactorId, FactorLevel, Issuer, Network, Permission, Refusal, Role, SessionContext, User, UserId,
+    FactorId, FactorLevel, Issuer, Network, Permission, Refusal, Role, SessionContext, Timestamp, User, UserId,
 };
 use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserEdit, UserRepository, tables};
 use postern_identity::audit::{
@@ -95,6 +95,11 @@ pub struct Admin {
 }
 
 impl Admin {
+    /// Returns the current time.
+    pub fn now(&self) -> Timestamp {
+        self.backend.now()
+    }
+
     /// Returns an admin with the command line's unrestricted permissions. The command line needs no role, because it
     /// has direct access to the store.
     pub fn new(

@@ -2,6 +2,7 @@
 
 use std::str::FromStr;
 
+use derive_more::From;
 use postern_core::engine::{ProductRefusal, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
@@ -26,8 +27,9 @@ pub type Result<T, E = AdminError> = std::result::Result<T, E>;
 ///
 /// A refusal is stored only in flash messages, as JSON and for two minutes. A page ignores a stored refusal that it
 /// cannot parse.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, From)]
 pub enum AdminRefusal {
+    #[from]
     Shared(Refusal),
     /// The admin has no role, or lacks the permission.
     Forbidden,
@@ -316,12 +318,6 @@ impl FlashRefusal for AdminRefusal {
             _ => return Vec::new(),
         };
         vec![name.to_owned()]
-    }
-}
-
-impl From<Refusal> for AdminRefusal {
-    fn from(refusal: Refusal) -> Self {
-        Self::Shared(refusal)
     }
 }
 

@@ -65,7 +65,7 @@ impl Upkeep {
     pub async fn run_follow_ups(&self) -> Result<()> {
         let purpose = tables::follow_up();
         while let Some((follow_up, job)) =
-            self.admin.backend.lease_job(Lane::FollowUp, &purpose, LEASE, self.admin.backend.now()).await?
+            self.admin.backend.lease_job(Lane::FollowUp, &purpose, LEASE, self.admin.now()).await?
         {
             self.follow_up(follow_up).await?;
             self.admin.backend.finish_job(job.id).await?;
@@ -198,7 +198,7 @@ impl Upkeep {
     /// Looks up the account that a failed attempt was for. The event itself has only the account's id or the address
     /// that was entered.
     async fn subject_of(&self, event: &AuditEvent) -> Result<Option<AuditSubject>, InternalError> {
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         Ok(match (&event.subject, &event.address) {
             (Some(subject), _) => {
                 let user = self.admin.repository.load_or_default(subject.id, now).await?;
@@ -217,7 +217,7 @@ impl Upkeep {
     /// For a wrong TOTP code, returns the kind that describes all of the account's factors that it could be from.
     async fn token_kind_of(&self, event: &AuditEvent) -> Result<Option<FactorKind>, InternalError> {
         let Some(id) = event.subject_id().filter(|_| event.factor == Some(totp::KIND)) else { return Ok(None) };
-        let user = self.admin.repository.load_or_default(id, self.admin.backend.now()).await?;
+        let user = self.admin.repository.load_or_default(id, self.admin.now()).await?;
         let factors = user.factors.iter().filter(|factor| factor.kind == totp::KIND && factor.confirmed_at.is_some());
         let kinds = factors.map(|factor| described_kind(&user, factor));
         Ok(kinds.reduce(|kind, other| if kind == other { kind } else { totp::KIND }))
@@ -227,7 +227,7 @@ impl Upkeep {
     /// may have named it by address, user name or id.
     async fn target_of(&self, event: &AuditEvent) -> Result<Option<AuditSubject>, InternalError> {
         let Some(text) = named_account(&event.values) else { return Ok(None) };
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let id = if let Ok(address) = text.parse::<EmailAddress>() {
             self.admin.repository.find_by_address(&address, now).await?.map(|found| found.id)
         } else if let Ok(name) = text.parse() {
@@ -354,7 +354,7 @@ impl Upkeep {
     /// Emails the owners of app passwords and admin tokens that are in use and will expire soon. Each expiry is
     /// announced once. A failure for one account is only logged.
     pub async fn announce_expiries(&self) -> Result<(), InternalError> {
-        for id in self.admin.people.with_expiring_credentials(self.admin.backend.now()).await? {
+        for id in self.admin.people.with_expiring_credentials(self.admin.now()).await? {
             metrics::best_effort("expiry notice", announce_expiries(&self.admin.backend, &self.admin.emails, id).await);
         }
         Ok(())

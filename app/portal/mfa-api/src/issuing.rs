@@ -57,7 +57,7 @@ impl MfaApi {
     /// - `SendTooSoon` or `TooManySends` if an email rate limit is reached.
     pub async fn request_key(&self, network: Network, address: &str, session: Option<&Session>) -> Result<()> {
         let typed: EmailAddress = address.parse().map_err(Refusal::from)?;
-        let to = self.identity.repository.stored_spelling(&typed, self.identity.backend.now()).await?.unwrap_or(typed);
+        let to = self.identity.repository.stored_spelling(&typed, self.identity.now()).await?.unwrap_or(typed);
         let api_key = self.create_key(network, &to).await?;
 
         let requested_by = session.map(|session| session.handle);
@@ -71,7 +71,7 @@ impl MfaApi {
     /// Creates an API key that expires unless it is activated in time. The request counts against the rate limits for
     /// emails, because the key is normally sent by email.
     pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<ApiKeyRecord> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         if !self.identity.backend.settings.is_demo {
             let requests = tables::key_requests(&self.identity.backend.lookup, address, network);
             self.identity
@@ -156,7 +156,7 @@ impl MfaApi {
     fn new_api_key(&self, address: &EmailAddress) -> ApiKeyRecord {
         let mut key = [0; 20];
         self.identity.backend.entropy.fill(&mut key);
-        ApiKeyRecord::new(self.identity.backend.entropy.id(), key.into(), address.clone(), self.identity.backend.now())
+        ApiKeyRecord::new(self.identity.backend.entropy.id(), key.into(), address.clone(), self.identity.now())
     }
 
     /// Activates an API key and returns its secret, which is never shown again.
@@ -244,7 +244,7 @@ impl MfaApi {
         let mut bytes = [0; 32];
         self.identity.backend.entropy.fill(&mut bytes);
         let secret = ApiSecret::new(Secret::new(bytes));
-        let at = self.identity.backend.now();
+        let at = self.identity.now();
         let verifier = verifier(&secret);
         let activation = api_key.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
         activation.verifier = verifier;

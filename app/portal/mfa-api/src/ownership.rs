@@ -111,7 +111,7 @@ impl ApiKeys for Ownership {
     }
 
     async fn page(&self, after: Option<String>) -> Result<Paged<ApiKeyRecord>, InternalError> {
-        self.identity.backend.records.page(&tables::api_keys(after), self.identity.backend.now()).await
+        self.identity.backend.records.page(&tables::api_keys(after), self.identity.now()).await
     }
 
     async fn usage(&self, key: &ApiKey) -> Result<Usage, InternalError> {
@@ -119,7 +119,7 @@ impl ApiKeys for Ownership {
     }
 
     async fn emails_today(&self, api_key: &ApiKeyRecord) -> Result<u32, InternalError> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         Ok(daily_emails(&self.identity.backend, api_key, now).state(now).await?.count)
     }
 

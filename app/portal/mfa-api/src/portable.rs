@@ -257,7 +257,7 @@ impl MfaApi {
         let secret = credentials.secret.parse().map_err(|_| MfaApiRefusal::InvalidCredentials)?;
         let slot = self.slot(key.as_str());
         let verifier = verifier(&secret);
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
 
         let matches_file =
             key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);

@@ -132,7 +132,7 @@ impl MfaApi {
             let added = to.select_users(kind, |_, user| added_factors(&user, since)).await?;
             methods.extend(added.into_iter().flatten());
         }
-        methods.sort_by(|one, other| other.added_at.cmp(&one.added_at));
+        methods.sort_by_key(|method| std::cmp::Reverse(method.added_at));
 
         let mut keys = self.load_all().await?;
         keys.retain(|api_key| ![from.api_key.id, to.api_key.id].contains(&api_key.id));

@@ -126,7 +126,7 @@ impl MfaApi {
         // During a rotation, the new key can access the old key's users, so suspending the old key must block the new
         // key too.
         authenticated.load_source().await?;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         if authenticated.source.as_ref().is_some_and(|source| is_stopped(&source.api_key, now)) {
             return self.reject_credentials(network, key, MfaApiRefusal::InvalidCredentials).await;
         }
@@ -169,7 +169,7 @@ impl MfaApi {
 
         // A new API key can have several valid secrets, if its owner asked for the secret more than once. All user
         // records must be encrypted with the same secret, so the first use of any secret revokes the others.
-        let is_use = found.as_ref().is_some_and(|(api_key, _)| !is_stopped(api_key, self.identity.backend.now()));
+        let is_use = found.as_ref().is_some_and(|(api_key, _)| !is_stopped(api_key, self.identity.now()));
         if is_use && !activation.unsaved.is_empty() {
             match revoke_other_secrets(&slot, &verifier).await {
                 Err(UseCaseError::Refused(_)) => return Ok(None),
@@ -191,11 +191,8 @@ impl MfaApi {
         api_key: &str,
         refusal: MfaApiRefusal,
     ) -> Result<T> {
-        let count = self
-            .identity
-            .backend
-            .count_auth_failure(network, "client-refusals", api_key, self.identity.backend.now())
-            .await?;
+        let count =
+            self.identity.backend.count_auth_failure(network, "client-refusals", api_key, self.identity.now()).await?;
         count.or_refuse(|until| MfaApiRefusal::TooManyRefusals { until })?;
         tracing::info!(target: "postern::auth", result = "refused", problem = refusal.code(), %network, "API key");
         Err(refusal.into())
@@ -434,9 +431,7 @@ impl MfaApi {
 
     pub(super) async fn load_all(&self) -> Result<Vec<ApiKeyRecord>, InternalError> {
         let mut api_keys: Vec<ApiKeyRecord> = Vec::new();
-        for entry in
-            self.identity.backend.records.range_all(&tables::api_keys(None), self.identity.backend.now()).await?
-        {
+        for entry in self.identity.backend.records.range_all(&tables::api_keys(None), self.identity.now()).await? {
             api_keys.extend(InternalError::skip_unreadable::<Option<ApiKeyRecord>>(entry.record.map(Some))?);
         }
         api_keys.sort_by_key(|api_key| api_key.requested_at);

@@ -1,8 +1,7 @@
 //! Moves users from one API key to another. Each user record is frozen (made read-only), copied and then deleted, so an
 //! interruption never loses a user.
 
-use std::ops::AddAssign;
-
+use derive_more::AddAssign;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
 use postern_core::factor::passkey::usable_credentials;
@@ -33,7 +32,7 @@ const MAX_FORMER_KEYS: usize = 32;
 const NO_BACK_OFF: Policy = Policy { free_attempts: u32::MAX, ..limits::SUBJECT };
 
 /// The progress of a key rotation: how many users this request has moved, and how many remain.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, AddAssign)]
 pub struct Rotation {
     /// The number of TOTP users that this request moved.
     pub totp_complete: u64,
@@ -49,15 +48,6 @@ impl Rotation {
     /// Returns whether all users have been moved. If not, the rotation request must be repeated.
     pub const fn is_complete(&self) -> bool {
         self.totp_incomplete == 0 && self.keys_incomplete == 0
-    }
-}
-
-impl AddAssign for Rotation {
-    fn add_assign(&mut self, other: Self) {
-        self.totp_complete += other.totp_complete;
-        self.totp_incomplete += other.totp_incomplete;
-        self.keys_complete += other.keys_complete;
-        self.keys_incomplete += other.keys_incomplete;
     }
 }
 

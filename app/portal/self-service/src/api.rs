@@ -98,7 +98,6 @@ async fn show(State(sessions): State<Arc<SessionService>>, request: Parts) -> Ap
     delete,
     path = "/api/v1/session",
     operation_id = "endSession",
-    security(("session" = [])),
     responses(
         (status = NO_CONTENT, description = "The session has ended and the cookie is deleted."),
         ErrorResponses<(SessionRoute, StateChange)>,

@@ -60,7 +60,7 @@ impl Accounts {
     pub(crate) async fn check_can_sign_up(&self, address: &EmailAddress) -> Result<()> {
         // Check for an existing account before checking the sign-up policy, so that somebody who has an account or an
         // invitation is told to sign in.
-        if self.identity.repository.find_by_address(address, self.identity.backend.now()).await?.is_some() {
+        if self.identity.repository.find_by_address(address, self.identity.now()).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
         if self.identity.backend.settings.sign_up.allows(address) { Ok(()) } else { Err(Refusal::SignUpClosed.into()) }
@@ -73,7 +73,7 @@ impl Accounts {
         selected: &[FactorId],
         skipped: &[FactorId],
     ) -> Result<CompletedSignIn> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         if context.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
         }

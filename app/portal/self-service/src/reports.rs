@@ -57,7 +57,7 @@ impl Reports {
             tracing::info!(target: "postern::auth", result = "forged ticket", network = %context.network);
             return Err(Refusal::LinkExpired.into());
         };
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let is_live = now.is_within_last(limits::REPORT_LINK_LIFETIME, ticket.expires_at);
         let found = self.identity.repository.load(ticket.user, now).await?.filter(|_| is_live);
         Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
@@ -72,7 +72,7 @@ impl Reports {
     /// [`Refusal::LinkExpired`] if the link is invalid, void or expired.
     pub async fn earlier_factors(&self, context: &SessionContext, token: &str) -> Result<Vec<EarlierFactor>> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
-        ticket.check_valid(&user, self.identity.backend.now())?;
+        ticket.check_valid(&user, self.identity.now())?;
         Ok(ticket.earlier_factors(&user))
     }
 
@@ -89,8 +89,7 @@ impl Reports {
     ) -> Result<ReportLinkDetails> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
         let ticket = ticket.starting_at(start, &user);
-        let effects =
-            ticket.effects(&user, self.identity.backend.settings.session_timeouts, self.identity.backend.now())?;
+        let effects = ticket.effects(&user, self.identity.backend.settings.session_timeouts, self.identity.now())?;
 
         let since = ticket.first_reportable_change(&user);
         let keys: Vec<_> =
@@ -172,7 +171,7 @@ impl Reports {
         token: &str,
     ) -> Result<Option<RestoreRequirement>> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         Ok(ticket.former_address(&user, now).and_then(|former| restore_requirement(&user, former.record.id, now)))
     }
 
@@ -185,7 +184,7 @@ impl Reports {
     pub async fn begin_address_restore(&self, context: &SessionContext, token: &str) -> Result<Option<Session>> {
         let (ticket, user) = self.load_report_ticket(context, token).await?;
         let id = ticket.user;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
 

@@ -60,7 +60,7 @@ impl Accounts {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn activity(&self, context: &SessionContext) -> Result<Vec<Event>> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         self.identity.sessions.load_user(context, now).await?;
         Ok(self.identity.activity.list(context.session.user, now).await?)
     }

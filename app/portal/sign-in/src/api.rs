@@ -86,7 +86,6 @@ async fn begin(State(keys): State<PasskeyService>, request: Parts) -> ApiResult<
     path = "/api/v1/passkeys/authentication",
     operation_id = "finishPasskeySignIn",
     tag = TAG.name,
-    security(("session" = [])),
     request_body(content = AuthenticationResponseJSON, description = "The credential that the browser returned."),
     responses(
         (status = OK, description = "The session is signed in.", body = Verified,

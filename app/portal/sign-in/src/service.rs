@@ -140,7 +140,7 @@ impl SignIn {
     /// replaces one that was sent earlier.
     pub(super) async fn send_challenge(&self, context: &SessionContext, kind: &FactorKind) -> Result<bool> {
         let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let (account, user) = if context.is_signed_in() {
             (context.session.user, self.identity.sessions.load_state(context).await?.user().clone())
         } else {
@@ -186,7 +186,7 @@ impl SignIn {
     }
 
     async fn sign_in(&self, context: &SessionContext, address: EmailAddress) -> Result<SignInOutcome> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let Some(found) = self.identity.repository.find_for_browser(&address, &context.browser, now).await? else {
             return self.sign_up(context, address, now).await.map(SignInOutcome::SignedIn);
         };
@@ -368,7 +368,7 @@ impl SignIn {
     ///
     /// Fails if a factor cannot be decoded.
     pub async fn pending(&self, context: &SessionContext) -> Result<Option<PendingSignInState>> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let Some((pending, user)) = self.identity.sessions.pending_sign_in_or_recovery(context, now).await? else {
             return Ok(None);
         };
@@ -402,7 +402,7 @@ impl SignIn {
         answer: &FactorAnswer,
         trusts_browser: bool,
     ) -> Result<CompletedSignIn> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let (pending, user) = self.identity.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
 
         let signed_in_context = self.identity.sessions.account_context(context, pending.user, now);
@@ -522,8 +522,7 @@ impl SignIn {
         context: &SessionContext,
         address: &EmailAddress,
     ) -> Result<bool, InternalError> {
-        let found =
-            self.identity.repository.find_for_browser(address, &context.browser, self.identity.backend.now()).await?;
+        let found = self.identity.repository.find_for_browser(address, &context.browser, self.identity.now()).await?;
         Ok(found.is_some_and(|found| found.known_browser(&context.browser).is_some()))
     }
 
@@ -570,7 +569,7 @@ impl SignIn {
             let address = address_of(&user)?.ok_or(Refusal::LinkExpired)?;
             let found = FoundAccount { id: ticket.user, user };
             let proof = MailboxProof::InvitationLink(ticket);
-            self.sign_in_by_mailbox(context, &found, address, proof, self.identity.backend.now()).await
+            self.sign_in_by_mailbox(context, &found, address, proof, self.identity.now()).await
         };
         log_result(context, &EMAIL, AuthEvent::Verified, outcome.await)
     }
@@ -578,7 +577,7 @@ impl SignIn {
     /// Returns the language of the invited account, even if the invitation link is used or has expired.
     pub async fn invitation_language(&self, text: &str) -> Result<Option<Language>> {
         let Some(ticket) = self.identity.backend.open_link(&tables::invitation_ticket(), text) else { return Ok(None) };
-        let user = self.identity.repository.load_or_default(ticket.user, self.identity.backend.now()).await?;
+        let user = self.identity.repository.load_or_default(ticket.user, self.identity.now()).await?;
         Ok(user.account.map(|account| account.language))
     }
 
@@ -591,7 +590,7 @@ impl SignIn {
     /// Decrypts an invitation link and loads the invited user. Returns an empty `User` if the account was deleted.
     async fn load_invited(&self, text: &str) -> Result<(InvitationTicket, User)> {
         let ticket = self.identity.backend.open_link(&tables::invitation_ticket(), text).ok_or(Refusal::LinkExpired)?;
-        let user = self.identity.repository.load_or_default(ticket.user, self.identity.backend.now()).await?;
+        let user = self.identity.repository.load_or_default(ticket.user, self.identity.now()).await?;
         Ok((ticket, user))
     }
 }

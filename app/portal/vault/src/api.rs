@@ -71,7 +71,6 @@ struct Status {
     get,
     path = "/api/v1/vault",
     operation_id = "vaultStatus",
-    security(()),
     responses(
         (status = OK, description = "The vault API is available.", body = Status),
         ErrorResponses<(ApiRoute, LargeBody)>,
@@ -88,7 +87,6 @@ async fn status() -> Json<Status> {
     get,
     path = "/api/v1/vault/",
     operation_id = "vaultStatusBelow",
-    security(()),
     responses(
         (status = OK, description = "The vault API is available.", body = Status),
         ErrorResponses<(ApiRoute, LargeBody)>,
@@ -117,7 +115,6 @@ struct EntryList {
     get,
     path = "/api/v1/vault/totps",
     operation_id = "listVault",
-    security(()),
     params(UserHashHeader),
     responses(
         (status = OK, description = "The entries of the vault.", body = EntryList),
@@ -171,7 +168,6 @@ struct Added {
     post,
     path = "/api/v1/vault/totps",
     operation_id = "addToVault",
-    security(()),
     params(UserHashHeader),
     request_body(content = NewEntries, description = "The entries to add, up to 4.5 MiB in total."),
     responses(
@@ -250,7 +246,6 @@ struct Changed {
     patch,
     path = "/api/v1/vault/totps",
     operation_id = "changeVault",
-    security(()),
     params(UserHashHeader),
     request_body(content = GivenChanges, description = "The changes, up to 4.5 MiB in total."),
     responses(
@@ -281,7 +276,6 @@ async fn may_create(vaults: &Vaults, creator: Creator) -> ApiResult<bool> {
     put,
     path = "/api/v1/vault/totps",
     operation_id = "replaceInVault",
-    security(()),
     params(UserHashHeader),
     request_body(content = Replacement, description = "The old and the new entry."),
     responses(
@@ -313,7 +307,6 @@ struct Removed {
     delete,
     path = "/api/v1/vault/totps",
     operation_id = "removeFromVault",
-    security(()),
     params(UserHashHeader),
     request_body(
         content = NewEntries,

@@ -36,7 +36,6 @@ mod service;
 mod tables;
 
 use axum::Router;
-use axum::routing::get;
 use postern_web::ui::path::Page;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;

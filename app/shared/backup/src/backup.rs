@@ -97,11 +97,11 @@ impl Maintenance {
 
     /// Returns the number of the store's last commit, or `None` if it has not numbered any.
     pub async fn last_commit(&self) -> Result<Option<u64>, StoreError> {
-        last_commit(&*self.identity.backend.store, self.identity.backend.now()).await
+        last_commit(&*self.identity.backend.store, self.identity.now()).await
     }
 
     pub async fn history(&self) -> Result<History, StoreError> {
-        History::load(&*self.identity.backend.store, self.identity.backend.now()).await
+        History::load(&*self.identity.backend.store, self.identity.now()).await
     }
 
     /// Returns the sequence number for a backup that is about to begin.
@@ -132,7 +132,7 @@ impl Maintenance {
         let checkpoint = Checkpoint::new(&*self.identity.backend.entropy, last_commit, Cause::Routine).log_entry();
         metrics::best_effort(
             "backup checkpoint",
-            self.identity.backend.store.append(checkpoint, self.identity.backend.now()).await,
+            self.identity.backend.store.append(checkpoint, self.identity.now()).await,
         );
     }
 
@@ -143,7 +143,7 @@ impl Maintenance {
 
     /// Marks the store as moved to another store, which prevents it from being opened again.
     pub async fn mark_moved(&self) -> Result<()> {
-        Ok(write_version(&*self.identity.backend.store, State::Moved, self.identity.backend.now()).await?)
+        Ok(write_version(&*self.identity.backend.store, State::Moved, self.identity.now()).await?)
     }
 }
 

@@ -39,7 +39,7 @@ impl fmt::Display for DamagedRecord {
 impl Maintenance {
     /// Tries to decrypt every long-lived value in the store, and returns the values that cannot be decrypted.
     pub async fn damaged_records(&self) -> Result<Vec<DamagedRecord>> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let sealer = &self.identity.backend.records.sealer;
 
         let mut keys = BTreeSet::new();

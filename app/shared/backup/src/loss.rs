@@ -16,28 +16,28 @@ pub(super) fn loss_key() -> Key {
 impl Maintenance {
     /// Marks the store as having lost data. `description` tells the operator what has happened, and what to do.
     pub async fn report_loss(&self, description: &str) -> Result<(), StoreError> {
-        self.identity.backend.store.put(loss_key(), description.into(), None, self.identity.backend.now()).await
+        self.identity.backend.store.put(loss_key(), description.into(), None, self.identity.now()).await
     }
 
     /// Marks the store as having lost everything, which also stops sign-ups and scheduled backups.
     pub async fn report_emptied(&self, description: &str) -> Result<(), StoreError> {
-        self.identity.backend.store.put(emptied_marker(), Vec::new(), None, self.identity.backend.now()).await?;
+        self.identity.backend.store.put(emptied_marker(), Vec::new(), None, self.identity.now()).await?;
         self.report_loss(description).await
     }
 
     pub async fn is_emptied(&self) -> Result<bool, StoreError> {
-        Ok(self.identity.backend.store.load(&emptied_marker(), self.identity.backend.now()).await?.is_some())
+        Ok(self.identity.backend.store.load(&emptied_marker(), self.identity.now()).await?.is_some())
     }
 
     /// Runs [`accept_loss`] on the open store.
     pub async fn accept_loss(&self) -> Result<(), StoreError> {
         let _turn = self.backup_start.lock().await;
-        accept_loss(self.store(), &*self.identity.backend.entropy, self.identity.backend.now()).await
+        accept_loss(self.store(), &*self.identity.backend.entropy, self.identity.now()).await
     }
 
     /// Returns the description of the reported loss of data, if there is one.
     pub async fn reported_loss(&self) -> Result<Option<String>, StoreError> {
-        let marker = self.identity.backend.store.load(&loss_key(), self.identity.backend.now()).await?;
+        let marker = self.identity.backend.store.load(&loss_key(), self.identity.now()).await?;
         Ok(marker.map(|marker| String::from_utf8_lossy(&marker.value).into_owned()))
     }
 }

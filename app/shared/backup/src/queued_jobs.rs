@@ -27,7 +27,7 @@ impl Maintenance {
     /// Returns what a move takes along in addition to a [backup](Self::backup): the queued jobs, and the emails that a
     /// portal without a mail server holds. No portal may be running.
     pub fn waiting_emails_and_jobs(&self) -> impl Stream<Item = Result<Vec<StoredValue>>> + use<> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let jobs = stream::try_unfold(self.clone(), move |maintenance| async move {
             let page = next_page(&*maintenance.identity.backend.store, &maintenance.backup_sealer(), now).await?;
             Ok::<_, StoreError>(page.map(|page| (page, maintenance)))

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use derive_more::AddAssign;
 use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{InternalError, Result};
 use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, StoredValue, Write, WriteOutcome};
@@ -15,7 +16,7 @@ use super::master_keys::{
 use super::service::Maintenance;
 
 /// Counts of the values processed by a key rotation.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, AddAssign)]
 pub struct RotationCounts {
     /// Records and logs that were re-encrypted.
     pub changed: u64,
@@ -29,16 +30,6 @@ pub struct RotationCounts {
     pub contended: u64,
     /// Values that no master key can decrypt.
     pub unreadable: u64,
-}
-
-impl std::ops::AddAssign for RotationCounts {
-    fn add_assign(&mut self, other: Self) {
-        self.changed += other.changed;
-        self.newest += other.newest;
-        self.of_api_keys += other.of_api_keys;
-        self.contended += other.contended;
-        self.unreadable += other.unreadable;
-    }
 }
 
 /// Maximum number of rotation passes. Concurrently modified records are retried in the next pass.

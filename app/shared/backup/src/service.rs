@@ -105,10 +105,10 @@ impl Maintenance {
     pub async fn claim_store(&self) -> Result<(), OpenError> {
         let store = &*self.identity.backend.store;
         if self.identity.backend.settings.is_demo {
-            check_not_portal(store, self.identity.backend.now()).await?;
+            check_not_portal(store, self.identity.now()).await?;
         } else {
             metrics::best_effort("store marker", self.mark_store().await);
-            check_not_demo(store, self.identity.backend.now()).await?;
+            check_not_demo(store, self.identity.now()).await?;
         }
         self.claim_for_build().await
     }
@@ -166,13 +166,11 @@ impl Maintenance {
     pub async fn check_store(&self) -> Result<(), NotReady> {
         let store = &self.identity.backend.store;
         store.ping().await?;
-        if self.identity.backend.settings.is_demo
-            && store.load(&portal_marker(), self.identity.backend.now()).await?.is_some()
+        if self.identity.backend.settings.is_demo && store.load(&portal_marker(), self.identity.now()).await?.is_some()
         {
             return Err(NotReady::UsedByPortal);
         }
-        match check_build(&**store, self.identity.backend.settings.has_organisation, self.identity.backend.now()).await
-        {
+        match check_build(&**store, self.identity.backend.settings.has_organisation, self.identity.now()).await {
             Ok(()) => self.check_identity().await,
             Err(OpenError::Store(error)) => Err(error.into()),
             Err(_) => Err(NotReady::UsedByOrganisation),
@@ -186,7 +184,7 @@ impl Maintenance {
     /// Fails if the store is unavailable, was replaced, moved or upgraded, or was emptied within the last minute.
     pub async fn check_identity(&self) -> Result<(), NotReady> {
         let store = &*self.identity.backend.store;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
 
         let keys: Vec<Key> =
             self.store_identity.records.iter().map(|(key, _)| key.clone()).chain([list_key()]).collect();
@@ -227,12 +225,8 @@ impl Maintenance {
     /// because the embedded store cannot reuse disk pages while a scan is open.
     pub(super) async fn user_ids(&self) -> Result<Vec<UserId>> {
         let mut ids = Vec::new();
-        let mut scan = self
-            .identity
-            .backend
-            .store
-            .scan(Scope::Named(tables::USER.to_owned()), self.identity.backend.now())
-            .await?;
+        let mut scan =
+            self.identity.backend.store.scan(Scope::Named(tables::USER.to_owned()), self.identity.now()).await?;
         while let Some(values) = scan.next().await? {
             ids.extend(values.iter().filter_map(|value| tables::owner(&value.key)));
         }
@@ -256,7 +250,7 @@ impl Maintenance {
 
     async fn probe(&self) -> Result<(), NotReady> {
         let store = &*self.identity.backend.store;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let value: [u8; 16] = self.identity.backend.entropy.id();
         // Use a random store key, because instances may probe concurrently.
         let key = portal_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));

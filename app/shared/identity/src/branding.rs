@@ -5,6 +5,7 @@ use std::str::FromStr;
 use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
+use derive_more::Display;
 use roxmltree::{Document, ParsingOptions};
 use sha2::{Digest as _, Sha256};
 
@@ -119,7 +120,8 @@ fn svg_aspect_ratio(content: &[u8]) -> Option<f64> {
 }
 
 /// An sRGB colour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Display)]
+#[display("#{}", HEXLOWER.encode(_0))]
 pub struct Color([u8; 3]);
 
 impl Color {
@@ -148,12 +150,6 @@ impl Color {
     fn mix_until_readable(self, other: Self, background: Self, contrast: f64) -> Self {
         let mut shades = (0..100).map(|percent| self.mix(other, percent));
         shades.find(|shade| shade.contrast(background) >= contrast).unwrap_or(other)
-    }
-}
-
-impl fmt::Display for Color {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "#{}", HEXLOWER.encode(&self.0))
     }
 }
 

@@ -4,6 +4,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use postern_core::factor::Factors;
+use postern_core::model::Timestamp;
 
 use crate::accounts::{
     AccountEditor, AccountPolicy, ActivityLog, FactorEditor, Level3Rules, Recorders, UserRepository,
@@ -58,6 +59,11 @@ pub struct IdentityParts {
 }
 
 impl IdentityServices {
+    /// Returns the current time.
+    pub fn now(&self) -> Timestamp {
+        self.backend.now()
+    }
+
     /// Constructs the services and connects them to each other, without calling the store. `factors` lists the kinds of
     /// factor that the portal can verify.
     pub fn new(

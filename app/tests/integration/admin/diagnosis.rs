@@ -170,7 +170,7 @@ async fn rate_limits_prevent_sign_in_once_new_and_returning_browsers_have_reache
     let ada = email_account(&app).await;
     app.advance(HOUR);
     let until = (app.now() + HOUR).rfc3339();
-    let used_up = |limit| Reason::SendsUsedUp { limit, until: until.clone() };
+    let used_up = |limit| Reason::SendsUsedUp { limit, until };
 
     while ada.new_session().await.request_sign_in(ADA).await.is_ok() {}
     assert_eq!(diagnose(&app, ADA).await, (vec![EmailCode], vec![used_up(SendLimit::AddressAndDevice)]));

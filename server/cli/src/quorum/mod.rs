@@ -283,7 +283,7 @@ fn drill_output(intro: &str, drill: &QuorumDrill) -> CommandOutput {
         lines.push(format!(
             "  {} {name}: {}",
             index + 1,
-            if *answered { last.to_owned() } else { format!("not yet (last: {last})") }
+            if *answered { last } else { format!("not yet (last: {last})") }
         ));
     }
 

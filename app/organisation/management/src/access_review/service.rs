@@ -73,7 +73,7 @@ impl AccessReviewService {
             applications: selected.into_iter().map(prepare).collect(),
             remaining: ids.into_iter(),
             format,
-            started_at: self.admin.backend.now(),
+            started_at: self.admin.now(),
             written: 0,
         };
         Ok(export.into_stream())

@@ -82,7 +82,7 @@ impl ApplicationService {
         };
         let mut cohorts = Cohorts::new([requirement], groups, &self.admin.backend);
 
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let mut coverage = LevelCoverage::default();
 
         let count = |id, row: &PersonRow| {
@@ -159,7 +159,7 @@ impl ApplicationService {
             return Ok(impact);
         }
 
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let all: Vec<&Difference> = differences.iter().chain(immediate).collect();
         let rules: Vec<&Requirement> = all.iter().flat_map(|it| it.before.iter().chain(&it.after)).collect();
         let mut cohorts = Cohorts::<Effect<'_>>::new(rules, groups, &self.admin.backend);

@@ -160,7 +160,7 @@ impl ApplicationService {
         let catalog = self.admin.registry.current().await?;
         let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
 
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
         let is_admitted = self.admission(&catalog, application);
         let after = self.admin.open_cursor(cursor)?;
@@ -190,7 +190,7 @@ impl ApplicationService {
         catalog: &'a Catalog,
         application: &'a Application,
     ) -> impl FnMut(UserId, &PersonRow) -> bool + Send + 'a {
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let requirement = &application.requirement;
         let mut cohorts = Cohorts::<bool>::new([requirement], catalog.groups(), &self.admin.backend);
         move |id, row| {

@@ -84,8 +84,7 @@ impl ApplicationService {
         let catalog = self.admin.registry.refresh().await?;
         let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
         let found = self.admin.find_account(account).await?;
-        let verdict =
-            self.admin.principal(&found, &catalog)?.explain_application(application, self.admin.backend.now());
+        let verdict = self.admin.principal(&found, &catalog)?.explain_application(application, self.admin.now());
         let claims = match application.connection {
             Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, &catalog, &application.id)?,
             Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),
@@ -115,7 +114,7 @@ impl ApplicationService {
         administrators: Option<&ApplicationAdmins>,
     ) -> Result<ApplicationCredentials> {
         self.admin.require(ManageApplications)?;
-        let fields = resolve_addresses(&self.admin.repository, fields, self.admin.backend.now()).await?;
+        let fields = resolve_addresses(&self.admin.repository, fields, self.admin.now()).await?;
         let fields = apply_recipe(fields, &self.admin.backend.settings.name, self.admin.is_command_line())
             .map_err(ManagementRefusal::InvalidApplication)?;
         let id = HEXLOWER.encode(&self.admin.backend.entropy.id::<[u8; 16]>());
@@ -166,10 +165,9 @@ impl ApplicationService {
         self.admin.require(ReadAccounts)?;
         let catalog = self.admin.registry.refresh().await?;
         let current = find_stored(&catalog, application)?;
-        let fields = resolve_addresses(&self.admin.repository, fields, self.admin.backend.now()).await?;
+        let fields = resolve_addresses(&self.admin.repository, fields, self.admin.now()).await?;
         let zone = &self.admin.backend.settings.time_zone;
-        let changed =
-            fields.change(current, self.admin.backend.now(), zone).map_err(ManagementRefusal::InvalidApplication)?;
+        let changed = fields.change(current, self.admin.now(), zone).map_err(ManagementRefusal::InvalidApplication)?;
         self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
         self.describe_change(&catalog, current, &changed).await
     }
@@ -221,7 +219,7 @@ impl ApplicationService {
                     return Err(ManagementRefusal::ApplicationChanged.into());
                 }
 
-                let fields = resolve_addresses(&self.admin.repository, fields, self.admin.backend.now()).await?;
+                let fields = resolve_addresses(&self.admin.repository, fields, self.admin.now()).await?;
                 let zone = &self.admin.backend.settings.time_zone;
                 let changed = fields.change(current, tx.now, zone).map_err(ManagementRefusal::InvalidApplication)?;
                 let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;

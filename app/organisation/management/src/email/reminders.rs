@@ -44,7 +44,7 @@ impl EmailService {
     /// Fails if the account is disabled, has never signed in, has missed its enrolment window, or needs no reminder.
     /// Also fails if the portal sends no emails.
     pub(crate) fn check_reminder(&self, user: &User, reminder: &Reminder) -> Result<(), ManagementRefusal> {
-        if user.is_disabled_or_ended(self.admin.backend.now()) {
+        if user.is_disabled_or_ended(self.admin.now()) {
             return Err(Refusal::AccountDisabled.into());
         }
         if user.is_invited() {
@@ -54,7 +54,7 @@ impl EmailService {
             return Err(ManagementRefusal::NoReminderNeeded);
         }
         let has_window = reminder.follows_new_window && self.admin.is_trial();
-        if !has_window && self.admin.policy.has_missed_enrolment(user, self.admin.backend.now()) {
+        if !has_window && self.admin.policy.has_missed_enrolment(user, self.admin.now()) {
             return Err(ManagementRefusal::EnrolmentMissed);
         }
         if self.admin.backend.settings.holds_emails {

@@ -67,7 +67,7 @@ impl EmailService {
     /// in 10 minutes. Also fails if the admin lacks `accounts:support`.
     pub async fn send_test(&self, mailer: &dyn Mailer, to: &EmailAddress, session: Option<&Session>) -> Result<()> {
         self.admin.require(SupportAccounts)?;
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let counter = tables::test_emails(self.admin.actor().id);
         let count = self.admin.backend.count(&counter, &TEST_EMAILS, now).await?;
         count.or_refuse(|until| ManagementRefusal::TooManyTestEmails { until })?;

@@ -82,7 +82,7 @@ impl HardwareTokenService {
     pub async fn read_file(&self, file: Secret<String>, password: Secret<String>) -> Result<SeedFile> {
         self.admin.require(ManageAccounts)?;
         let language = i18n::current();
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let read = move || i18n::with_language(language, || read_seed_file(file.expose(), password.expose(), now));
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
         Ok(self.admin.backend.blocking_pool.execute(order, read).await?.map_err(AdminRefusal::invalid_file)?)

@@ -111,7 +111,7 @@ impl OverviewService {
         self.admin.require(ReadAccounts)?;
         self.admin.upkeep().flush_failures().await;
 
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let catalog = self.admin.registry.current().await?;
         let statuses = [
             StatusFilter::NotEnrolled,
@@ -172,7 +172,7 @@ impl OverviewService {
         }
 
         let since = InternalError::skip_unreadable(self.provider.newest_keys_sign_from().await)?;
-        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.admin.backend.now()))
+        Ok(since.filter(|since| *since + OLD_SIGNING_KEYS <= self.admin.now()))
     }
 
     async fn administrators(&self) -> Result<Administrators> {

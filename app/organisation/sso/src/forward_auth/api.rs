@@ -130,7 +130,6 @@ pub fn routes() -> ApiRouter<Arc<ForwardAuthState>> {
     get,
     path = FORWARD_AUTH,
     operation_id = "forwardAuth",
-    security(()),
     responses(
         (status = OK, description = "Let the request through. `Remote-User`, `Remote-Email`, `Remote-Name`, \
             `Remote-Groups` and `Remote-Level` say who sent the request. All of these headers are empty if the page is \
@@ -153,7 +152,6 @@ async fn forward_auth(auth: State<Arc<ForwardAuthState>>, network: Extension<Net
     get,
     path = AUTH_REQUEST,
     operation_id = "authRequest",
-    security(()),
     responses(
         (status = OK, description = "Let the request through. The headers are the same as for `/api/v1/forward-auth`. \
             If a browser has to be redirected instead, the response has status 401 and a `Location` header."),

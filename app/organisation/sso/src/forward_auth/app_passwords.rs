@@ -193,7 +193,7 @@ impl ForwardAuth {
         let count = self
             .identity
             .backend
-            .count_auth_failure(network, "app-password-refusals", &id, self.identity.backend.now())
+            .count_auth_failure(network, "app-password-refusals", &id, self.identity.now())
             .await?;
         if let Count::Over(until) = count {
             return Err(UseCaseError::Refused(AppPasswordRefusal::TooMany { until }));
@@ -229,7 +229,7 @@ impl ForwardAuth {
         catalog: &Catalog,
     ) -> Result<Option<SessionState>, InternalError> {
         let groups = catalog.groups();
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let Some((user, revision)) = self.identity.repository.load(value.user, now).await? else {
             return Ok(None);
         };

@@ -24,9 +24,7 @@ impl ForwardAuth {
         let Some(cause) = MissingCookie::diagnose(&catalog, request.target, state, headers) else { return };
         let Some(application) = catalog.application_at(request.target.host()) else { return };
 
-        self.monitor
-            .record_refusal(&application.id, cause.into_record(self.identity.backend.now()), request.network)
-            .await;
+        self.monitor.record_refusal(&application.id, cause.into_record(self.identity.now()), request.network).await;
     }
 }
 

@@ -172,7 +172,7 @@ impl ForwardAuth {
         state: Option<&SessionState>,
     ) {
         let Some(application) = catalog.application_at(request.target.host()) else { return };
-        let refusal = refusal.to_record(state, Some(request.target.path()), self.identity.backend.now());
+        let refusal = refusal.to_record(state, Some(request.target.path()), self.identity.now());
         Box::pin(self.monitor.record_refusal(&application.id, refusal, request.network)).await;
     }
 
@@ -189,7 +189,7 @@ impl ForwardAuth {
         // Use the newer of the two cookies, because either may be left over from an earlier session. This also lets a
         // reissued shared cookie win, which matters because only the shared cookie is reissued after a refusal.
         let is_newer = |own: &CookieClaims, shared: &CookieClaims| {
-            shared.issued_at < own.issued_at && own.issued_at <= self.identity.backend.now() + CLOCK_SKEW
+            shared.issued_at < own.issued_at && own.issued_at <= self.identity.now() + CLOCK_SKEW
         };
         match (own, shared) {
             (Ok(own), Ok(shared)) if is_newer(&own, &shared) => Ok(own),

@@ -40,7 +40,7 @@ async fn jwks(State(provider): State<Provider>) -> Response {
         if !provider.is_enabled().await? {
             return Ok(Err(StatusCode::NOT_FOUND));
         }
-        Ok(Ok(Json(provider.keys.load().await?.jwks(provider.identity.backend.now()))))
+        Ok(Ok(Json(provider.keys.load().await?.jwks(provider.identity.now()))))
     };
     respond(keys.await, None)
 }

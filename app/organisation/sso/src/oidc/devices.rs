@@ -17,7 +17,7 @@ use super::repository::known_client;
 impl Grants for Provider {
     async fn devices(&self, id: UserId, user: &User) -> Result<Vec<Device>, InternalError> {
         let settings = &self.identity.backend.settings;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let has_grants = user.account.as_ref().is_some_and(|account| account.organisation.has_grants);
         let mut grants = if has_grants { self.grants.list(id, None).await? } else { Vec::new() };
         let catalog = self.registry.current().await?;

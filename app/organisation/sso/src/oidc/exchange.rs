@@ -346,7 +346,7 @@ impl Provider {
         catalog: &Catalog,
     ) -> Result<Option<TokenResponse>> {
         let lookup = &self.identity.backend.lookup;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let Some(Exchange { salt, .. }) = grant.last_exchange else { return Ok(None) };
         let [access_token, successor] =
             [TokenKind::Access, TokenKind::Refresh].map(|kind| presented.successor(kind, &salt, lookup));
@@ -438,7 +438,7 @@ impl Provider {
             return Ok(None);
         };
 
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let hash = token.hash();
         let Some(mut stored) = grant.access_tokens.iter().find(|it| it.hash == hash && it.is_live(now)).cloned() else {
             return Ok(None);

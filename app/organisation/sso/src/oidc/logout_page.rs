@@ -163,7 +163,7 @@ impl Provider {
     /// Returns the grants of the sign-in that an ID token names, leaving out those that the account has revoked.
     async fn hinted_grants(&self, hint: &IdTokenHint) -> Result<Vec<Grant>, InternalError> {
         let mut grants = self.grants.list(hint.sub, Some(&hint.aud)).await?;
-        let user = self.identity.repository.load_or_default(hint.sub, self.identity.backend.now()).await?;
+        let user = self.identity.repository.load_or_default(hint.sub, self.identity.now()).await?;
         grants.retain(|grant| grant.sid() == hint.sid && grant.is_upheld(&user));
         Ok(grants)
     }

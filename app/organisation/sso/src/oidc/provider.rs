@@ -126,7 +126,7 @@ impl Provider {
         if !self.is_enabled().await? {
             return Ok(None);
         }
-        Ok(self.keys.load().await?.verify_id_token(token, self.identity.backend.now()))
+        Ok(self.keys.load().await?.verify_id_token(token, self.identity.now()))
     }
 
     /// Returns `result` unchanged. If it is a refusal, first records it for the application's page in the console.

@@ -53,7 +53,7 @@ impl GrantRepository {
         let user_key = accounts::tables::user(account);
         let key = tables::grant(account, id);
         let keys = [user_key.untyped(), key.untyped()];
-        let mut records = self.identity.backend.store.load_each(&keys, self.identity.backend.now()).await?.into_iter();
+        let mut records = self.identity.backend.store.load_each(&keys, self.identity.now()).await?.into_iter();
         let (Some(Some(user)), Some(Some(grant))) = (records.next(), records.next()) else { return Ok(None) };
         let open = |ciphertext: &[u8]| self.identity.backend.records.open(&key, ciphertext).map(Arc::new);
         Ok(Some(LoadedGrant {
@@ -330,7 +330,7 @@ impl GrantRepository {
             chunk.iter().try_for_each(|job| self.logouts.enqueue(&mut tx, job))?;
             tx.commit_once().await?;
         }
-        if self.identity.repository.load(account, self.identity.backend.now()).await?.is_none() {
+        if self.identity.repository.load(account, self.identity.now()).await?.is_none() {
             self.identity.backend.remove(&accounts::tables::grant_index(account)).await?;
         }
         Ok(())

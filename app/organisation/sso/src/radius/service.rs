@@ -125,7 +125,7 @@ impl Radius {
     pub async fn respond(&self, source: SocketAddr, datagram: &[u8]) -> Option<Response> {
         self.try_respond(source, datagram).await.unwrap_or_else(|error| {
             count(postern_core::metrics::INTERNAL_ERROR);
-            if self.memory.logged_problems.insert((None, "internal error"), self.identity.backend.now()) {
+            if self.memory.logged_problems.insert((None, "internal error"), self.identity.now()) {
                 tracing::error!(target: "postern::radius", %error, "left a request unanswered");
             }
             None
@@ -157,7 +157,7 @@ impl Radius {
             client,
             network: request.calling_station().unwrap_or(client).into(),
             user_name: request.user_name(),
-            now: self.identity.backend.now(),
+            now: self.identity.now(),
         };
         let decision = self.decide_once(source, &request, &login).await?;
         Ok(decision.and_then(|decision| encode(&request, &decision)))
@@ -271,7 +271,7 @@ impl Radius {
     /// Logs a problem with a client, and records it for admins. Each problem is reported at most once a minute, because
     /// anybody can cause one by forging the source address.
     async fn report(&self, application: Option<&Application>, client: IpAddr, error: &'static str, description: &str) {
-        let at = self.identity.backend.now();
+        let at = self.identity.now();
         if !self.memory.logged_problems.insert((application.map(|it| it.id.clone()), error), at) {
             return;
         }

@@ -90,7 +90,7 @@ impl AccountService {
         let is_administrator = self.admin.has(ManageAccounts);
         if !is_administrator || (self.admin.has_only_a_cookie() && !self.admin.is_trial()) {
             let unlocks = &mut account_mut(&mut edit.user)?.organisation.help_desk_unlocks;
-            match unlocks.count(self.admin.backend.now()) {
+            match unlocks.count(self.admin.now()) {
                 Ok(()) => {}
                 Err(_) if is_administrator => return Err(step_up().into()),
                 Err(until) => {
@@ -173,8 +173,8 @@ impl AccountService {
         let key = key.ok_or(AdminRefusal::UnknownApprovalCode)?.clone();
 
         let was_approved = assurance::is_approved_passkey(user, key.id);
-        assurance::revive_passkey(user, key.id, self.admin.backend.now());
-        assurance::approve_passkey(user, key.id, self.admin.backend.now());
+        assurance::revive_passkey(user, key.id, self.admin.now());
+        assurance::approve_passkey(user, key.id, self.admin.now());
         let others: Vec<FactorId> = user.all_factors().map(|it| it.id).filter(|id| *id != key.id).collect();
         if let Some(grant) = &mut account_mut(user)?.organisation.role {
             grant.console_passkeys.retain(|id| others.contains(id));

@@ -268,7 +268,7 @@ impl ApiKeyService {
     }
 
     async fn find_owner(&self, address: &EmailAddress) -> Result<Option<UserId>, InternalError> {
-        let account = self.admin.repository.find_by_address(address, self.admin.backend.now()).await;
+        let account = self.admin.repository.find_by_address(address, self.admin.now()).await;
         Ok(InternalError::skip_unreadable(account)?.map(|found| found.id))
     }
 

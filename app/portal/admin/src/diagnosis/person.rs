@@ -83,7 +83,7 @@ impl DiagnosisService {
             else {
                 continue;
             };
-            let access = catalog.explain_applications(&principal, self.admin.backend.now()).into_iter();
+            let access = catalog.explain_applications(&principal, self.admin.now()).into_iter();
             let allowed = access.filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
             losses.applications.extend(allowed.map(|application| application.name));
 
@@ -117,7 +117,7 @@ impl DiagnosisService {
         self.admin.require(ReadAccounts)?;
         let found = self.admin.find_account(account).await?;
         let user = &found.user;
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
 
         let (activity, devices) = self.admin.inspection().load_activity_and_devices(&found).await?;
         let account = self.admin.inspection().account_view(&found, &activity, &devices).await?;

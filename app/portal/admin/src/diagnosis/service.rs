@@ -95,11 +95,7 @@ impl DiagnosisService {
                 let catalog = self.admin.registry.refresh().await?;
                 applications_without_logout =
                     self.admin.grants.applications_without_logout(found.id, &found.user).await?;
-                (
-                    address,
-                    findings,
-                    catalog.verdicts(&self.admin.principal(&found, &catalog)?, self.admin.backend.now()),
-                )
+                (address, findings, catalog.verdicts(&self.admin.principal(&found, &catalog)?, self.admin.now()))
             }
             Err(AdminError::Refused(AdminRefusal::NoAccount)) => {
                 let address = given.ok_or(AdminRefusal::NoAccount)?;
@@ -140,7 +136,7 @@ impl DiagnosisService {
         circumstances: &Circumstances,
     ) -> Result<Findings> {
         let user = &found.user;
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         if let Some(ends_at) = user.ends_at().filter(|_| user.has_ended(now)) {
             return Ok(Findings { methods: Vec::new(), reasons: vec![Reason::Ended { at: ends_at.rfc3339() }] });
         }
@@ -167,7 +163,7 @@ impl DiagnosisService {
         // Ignore the delivery status of the last email in the demo, because the demo's outbox shows every code whether
         // or not it was delivered.
         let record = record.filter(|it| !it.is_outdated && !self.admin.backend.settings.is_demo);
-        let last_email = record.map(|it| LastEmail::new(it, self.admin.backend.now()));
+        let last_email = record.map(|it| LastEmail::new(it, self.admin.now()));
         let is_deliverable = check_delivery(last_email.as_ref(), circumstances, &mut reasons);
         let may_request_code =
             self.check_rate_limits(&address, user.account.as_ref(), circumstances.network, &mut reasons).await?;
@@ -197,7 +193,7 @@ impl DiagnosisService {
     async fn examine_factors(&self, found: &FoundAccount) -> Result<Findings, InternalError> {
         let user = &found.user;
         let mut reasons = Vec::new();
-        let has_missed_enrolment = self.admin.policy.has_missed_enrolment(user, self.admin.backend.now());
+        let has_missed_enrolment = self.admin.policy.has_missed_enrolment(user, self.admin.now());
         let mut methods = if assurance::requires_second_factor(user) {
             self.check_second_factors(found, &mut reasons).await?
         } else if has_missed_enrolment {
@@ -214,8 +210,8 @@ impl DiagnosisService {
         }
 
         let lacks_first_key = assurance::required_level(user) < FactorLevel::Passkey && !user.has_waiting_passkey();
-        let needs_approval = !methods.is_empty()
-            && self.admin.policy.new_passkey_needs_approval(found.id, user, self.admin.backend.now());
+        let needs_approval =
+            !methods.is_empty() && self.admin.policy.new_passkey_needs_approval(found.id, user, self.admin.now());
         let others = [
             (self.was_key_refused_as_clone(found).await?, Reason::KeyCloned),
             (user.suspended().next().is_some(), Reason::FactorsSuspended),
@@ -255,7 +251,7 @@ impl DiagnosisService {
         FoundAccount { id, user }: &FoundAccount,
         reasons: &mut Vec<Reason>,
     ) -> Result<Vec<SignInMethod>, InternalError> {
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let relying_party = RelyingParty::from_origin(self.admin.backend.name(), &self.admin.backend.settings.origin);
         let WorkingFactors { mut records, has_second_step } =
             WorkingFactors::of(user, &self.admin.factors, &relying_party.id, reasons);
@@ -306,7 +302,7 @@ impl DiagnosisService {
     async fn was_key_refused_as_clone(&self, found: &FoundAccount) -> Result<bool, InternalError> {
         let keys = found.user.factors.iter().filter(|record| record.kind == passkey::KIND);
         let Some(last_use) = keys.map(|key| key.last_used_at.unwrap_or(key.added_at)).max() else { return Ok(false) };
-        let events = self.admin.activity.list(found.id, self.admin.backend.now()).await?;
+        let events = self.admin.activity.list(found.id, self.admin.now()).await?;
         Ok(events.iter().any(|event| event.kind == EventKind::Cloned && event.at > last_use))
     }
 
@@ -320,7 +316,7 @@ impl DiagnosisService {
         network: Option<Network>,
         reasons: &mut Vec<Reason>,
     ) -> Result<bool, InternalError> {
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let mut works_in_new_browser = true;
         for (limit, key, window) in self.admin.verifier.sign_in_limits(address, network, now).await? {
             if let Some(until) = self.admin.backend.limited_until(&key, &window, now).await? {
@@ -378,7 +374,7 @@ impl DiagnosisService {
         let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::Invalid(Field::Url))?;
         let catalog = self.admin.registry.refresh().await?;
         let principal = self.admin.principal(&self.admin.find_account(account).await?, &catalog)?;
-        Ok(catalog.explain_url(&principal, &target, self.admin.backend.now()))
+        Ok(catalog.explain_url(&principal, &target, self.admin.now()))
     }
 }
 

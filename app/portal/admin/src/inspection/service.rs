@@ -208,7 +208,7 @@ impl InspectionService {
         &self,
         found: &FoundAccount,
     ) -> Result<(Vec<Event>, Vec<Device>), InternalError> {
-        let activity = self.admin.activity.list(found.id, self.admin.backend.now()).await?;
+        let activity = self.admin.activity.list(found.id, self.admin.now()).await?;
         let devices = InternalError::skip_unreadable(self.admin.grants.devices(found.id, &found.user).await)?;
         Ok((activity, devices))
     }
@@ -220,7 +220,7 @@ impl InspectionService {
         activity: &[Event],
         devices: &[Device],
     ) -> Result<AccountView> {
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let catalog = self.admin.registry.refresh().await?;
         let last_email = self.admin.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
         let summary = self.admin.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;

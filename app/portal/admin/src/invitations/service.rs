@@ -164,7 +164,7 @@ impl InvitationService {
             .await?;
         let accounts = self.admin.repository.load_accounts(&page.ids).await?;
         let catalog = self.admin.registry.refresh().await?;
-        let now = self.admin.backend.now();
+        let now = self.admin.now();
         let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, catalog.groups(), now)).collect();
         Ok(Paged { items, next: page.next })
     }

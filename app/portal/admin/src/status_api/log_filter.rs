@@ -34,7 +34,7 @@ impl LogFilters {
         // store is down. If the event cannot be written now, keep it in memory with the counted failures, which are
         // written later.
         self.admin.audit_log.record(event.clone()).await.inspect_err(|_| self.admin.audit_log.count_failure(event))?;
-        let record = LogFilter { filter: filter.to_owned(), set_at: self.admin.backend.now() };
+        let record = LogFilter { filter: filter.to_owned(), set_at: self.admin.now() };
         self.admin.backend.put(&tables::log_filter(), &record, Some(TTL)).await?;
         Ok(())
     }

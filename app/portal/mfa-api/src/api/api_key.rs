@@ -193,7 +193,7 @@ async fn activate(
             // key's record cannot be read here, leave out the creation time instead of failing.
             let record = mfa_api.slot(&api_key).get().await.ok().flatten();
             let created_at = record.map(|record| record.requested_at.rfc3339());
-            let activated_at = mfa_api.identity.backend.now().rfc3339();
+            let activated_at = mfa_api.identity.now().rfc3339();
             Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
         }
         None => None,
@@ -381,7 +381,6 @@ fn throttled_status_schema() -> Object {
     get,
     path = "/options",
     operation_id = "clientOptions",
-    security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The options of the API key.", body = Options), ErrorResponses<MfaApiRoute>),
 )]
 async fn options(authenticated: AuthenticatedKey) -> Json<Options> {
@@ -395,7 +394,6 @@ async fn options(authenticated: AuthenticatedKey) -> Json<Options> {
     put,
     path = "/options",
     operation_id = "changeClientOptions",
-    security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = ChangeOptions, description = "The options to change."),
     responses(
         (status = OK, description = "All options of the API key, after the change.", body = Options),

@@ -105,7 +105,6 @@ impl ClientEmailCode {
     post,
     path = "/email-code",
     operation_id = "sendClientEmailCode",
-    security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = SendClientEmailCode, description = "The recipient."),
     responses(
         (status = OK, description = "The email is queued. If `deliver` is false, no email is sent and the response \
@@ -176,7 +175,6 @@ struct ValidEmailCode {
     post,
     path = "/email-code/{uuid}/validate",
     operation_id = "validateClientEmailCode",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(CodePath),
     request_body(content = Code, description = "The code from the email."),
     responses(
@@ -219,7 +217,6 @@ struct ClientEmailDelivery {
     get,
     path = "/email-code/{uuid}",
     operation_id = "getClientEmailDelivery",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(CodePath),
     responses(
         (status = OK, description = "The delivery status of the email.", body = ClientEmailDelivery),
@@ -270,7 +267,6 @@ struct ClientOutboxEmail {
     get,
     path = "/outbox",
     operation_id = "listClientOutbox",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(OutboxParams),
     responses(
         (status = OK, description = "The emails in the demo's outbox for this address.", body = ClientOutbox),

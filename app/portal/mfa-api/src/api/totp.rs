@@ -98,7 +98,6 @@ struct ClientTotp {
     post,
     path = "/totp",
     operation_id = "beginClientTotp",
-    security(("apiKey" = [], "apiSecret" = [])),
     request_body(
         content = BeginClientTotp,
         description = "The TOTP settings, which are all optional. Postern generates the secret, and rejects a request \
@@ -138,7 +137,6 @@ async fn begin(
     post,
     path = "/totp/{uuid}/validate",
     operation_id = "validateClientTotp",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
     request_body(content = Code, description = "The code that the user's app shows."),
     responses(
@@ -189,7 +187,6 @@ struct ClientWait {
     get,
     path = "/totp/waiting",
     operation_id = "waitingClientTotps",
-    security(("apiKey" = [], "apiSecret" = [])),
     responses(
         (status = OK, description = "The users who have to wait before they can try another code.", body = Waiting),
         ErrorResponses<MfaApiRoute>,
@@ -212,7 +209,6 @@ async fn waiting(authenticated: AuthenticatedKey) -> ApiResult<Json<Waiting>> {
     post,
     path = "/totp/{uuid}/unblock",
     operation_id = "unblockClientTotp",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
     responses((status = NO_CONTENT, description = "The user's count of wrong codes is now \
         zero."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
@@ -229,7 +225,6 @@ async fn unlock(authenticated: AuthenticatedKey, Path(path): Path<UserPath>) -> 
     delete,
     path = "/totp/{uuid}",
     operation_id = "removeClientTotp",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
     responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]

@@ -69,7 +69,6 @@ struct RegisterRequest {
     post,
     path = "/u2f",
     operation_id = "beginU2f",
-    security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = BeginU2f, description = "The U2F app ID that the key will be registered for."),
     responses(
         (status = OK, description = "The challenge to pass to the user's browser.", body = U2fChallenge),
@@ -99,7 +98,6 @@ async fn begin(
     put,
     path = "/u2f/{uuid}",
     operation_id = "finishU2f",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
     request_body(content = U2fRegistration, description = "The response that the user's browser returned."),
     responses(
@@ -139,7 +137,6 @@ struct SignRequest {
     post,
     path = "/u2f/{uuid}/auth",
     operation_id = "beginU2fSigning",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
     responses(
         (status = OK, description = "The challenge to pass to the user's browser.", body = SignRequest),
@@ -165,7 +162,6 @@ async fn begin_auth(authenticated: AuthenticatedKey, Path(path): Path<UserPath>)
     put,
     path = "/u2f/{uuid}/auth",
     operation_id = "finishU2fSigning",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
     request_body(content = U2fSignature, description = "The response that the user's browser returned."),
     responses(
@@ -189,7 +185,6 @@ async fn finish_auth(
     delete,
     path = "/u2f/{uuid}",
     operation_id = "removeU2f",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserPath),
     responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(MfaApiRoute, StateChange, EnrolledFactor)>),
 )]

@@ -60,7 +60,6 @@ struct WithUuid<O> {
     post,
     path = "/webauthn/register",
     operation_id = "beginClientRegistration",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, OptionalUserHeader, ResidentKeyHeader, UserVerificationHeader),
     request_body(content = ClientRegistrationParams, description = "The relying party and the user. Ignored if they are sent as headers."),
     responses(
@@ -95,7 +94,6 @@ struct ClientKey {
     put,
     path = "/webauthn/register",
     operation_id = "finishClientRegistration",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader),
     request_body(content = ClientRegistrationResponse, description = "The browser's response, together with the \
         relying party and the user. If you name those two in headers instead, the body is the value of `credential` \
@@ -127,7 +125,6 @@ async fn finish_registration(
     post,
     path = "/webauthn/login",
     operation_id = "beginClientLogin",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader, UserVerificationHeader),
     request_body(content = ClientLoginParams, description = "The relying party and the user. Ignored if they are sent as headers."),
     responses(
@@ -166,7 +163,6 @@ struct ClientKeyPassed {
     put,
     path = "/webauthn/login",
     operation_id = "finishClientLogin",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader, UserVerificationHeader),
     request_body(content = ClientLoginResponse, description = "The browser's response, together with the relying party \
         and the user. If you name those two in headers instead, the body is the value of `credential` alone, as JSON \
@@ -250,7 +246,6 @@ impl From<RegisteredPasskey> for ClientCredential {
     get,
     path = "/webauthn/credentials",
     operation_id = "listClientKeys",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserHeader),
     responses(
         (status = OK, description = "The user's passkeys.", body = ClientCredentials),
@@ -270,7 +265,6 @@ async fn list_credentials(authenticated: AuthenticatedKey, headers: HeaderMap) -
     delete,
     path = "/webauthn/user",
     operation_id = "removeClientUser",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(UserHeader),
     responses(
         (status = NO_CONTENT, description = "The user no longer exists."),
@@ -291,7 +285,6 @@ async fn remove_user(authenticated: AuthenticatedKey, headers: HeaderMap) -> Api
     delete,
     path = "/webauthn/credential/{key_handle_hash}",
     operation_id = "removeClientKey",
-    security(("apiKey" = [], "apiSecret" = [])),
     params(
         UserHeader,
         ("key_handle_hash" = String, Path, description = "Identifies the passkey.",

@@ -111,7 +111,6 @@ fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
     post,
     path = "/drills",
     operation_id = "createDrill",
-    security(()),
     request_body(
         content((CreateDrill = "application/json"), (CreateDrill = "application/x-www-form-urlencoded")),
         description = "The group and its custodians.",
@@ -140,7 +139,6 @@ async fn create_drill(
     get,
     path = "/drills/{id}",
     operation_id = "showDrill",
-    security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The drill.", body = QuorumDrill),
@@ -168,7 +166,6 @@ struct DeleteDrill {
     delete,
     path = "/drills/{id}",
     operation_id = "deleteDrill",
-    security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
         content((DeleteDrill = "application/json"), (DeleteDrill = "application/x-www-form-urlencoded")),
@@ -197,7 +194,6 @@ async fn delete_drill(
     post,
     path = "/drills/{id}/restart",
     operation_id = "restartDrill",
-    security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The new drill.", body = QuorumDrill),
@@ -242,7 +238,6 @@ struct AnswerDrill {
     post,
     path = "/drills/{id}/answers",
     operation_id = "answerDrill",
-    security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
         content((AnswerDrill = "application/json"), (AnswerDrill = "application/x-www-form-urlencoded")),

@@ -85,7 +85,6 @@ pub struct QuorumSession {
     post,
     path = "/sessions",
     operation_id = "askTogether",
-    security(()),
     request_body(
         content((AskTogether = "application/json"), (AskTogether = "application/x-www-form-urlencoded")),
         description = "The first share, and the lifetime of the session.",
@@ -153,7 +152,6 @@ pub struct QuorumProgress {
     get,
     path = "/sessions/{id}",
     operation_id = "showTogether",
-    security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The state of the quorum session.", body = QuorumProgress),
@@ -218,7 +216,6 @@ enum ShareBody {
     post,
     path = "/sessions/{id}/shares",
     operation_id = "bringShare",
-    security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
         content((ShareBody = "application/json"), (ShareBody = "application/x-www-form-urlencoded")),
@@ -280,7 +277,6 @@ pub struct QuorumCode {
     post,
     path = "/sessions/{id}/totp",
     operation_id = "makeQuorumCode",
-    security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
         content((Private = "application/json"), (Private = "application/x-www-form-urlencoded")),
@@ -308,7 +304,6 @@ async fn create_code(
     delete,
     path = "/sessions/{id}",
     operation_id = "endTogether",
-    security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
         content((Private = "application/json"), (Private = "application/x-www-form-urlencoded")),

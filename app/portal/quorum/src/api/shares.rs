@@ -95,7 +95,6 @@ struct QuorumShare(Secret<String>);
     post,
     path = "/shares",
     operation_id = "dealShares",
-    security(()),
     request_body(
         content((DealShares = "application/json"), (DealShares = "application/x-www-form-urlencoded")),
         description = "The TOTP secret, and how to split it among the custodians.",

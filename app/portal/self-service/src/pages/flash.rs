@@ -1,5 +1,6 @@
 //! The flash messages of the account pages.
 
+use derive_more::From;
 use postern_core::engine::UseCaseError;
 use postern_identity::i18n::time;
 use postern_web::ui::path::NEW_RECOVERY_CODES;
@@ -58,8 +59,9 @@ impl AccountOutcome {
 }
 
 /// The errors of the forms on the account pages.
-#[derive(Serialize, Deserialize)]
+#[derive(Serialize, Deserialize, From)]
 pub(super) enum AccountRefusal {
+    #[from]
     Shared(Refusal),
     /// The approval code that was entered does not belong to any passkey that is waiting for approval.
     UnknownApprovalCode,
@@ -72,12 +74,6 @@ impl FlashRefusal for AccountRefusal {
 
     fn fields(&self) -> Vec<String> {
         vec!["approval_code".to_owned()]
-    }
-}
-
-impl From<Refusal> for AccountRefusal {
-    fn from(refusal: Refusal) -> Self {
-        Self::Shared(refusal)
     }
 }
 

@@ -39,7 +39,7 @@ async fn load_page(visitor: Visitor, State(AccountPages { sign_in, accounts, .. 
         Err(UseCaseError::Refused(refusal)) => return Ok(void_link(&refusal)),
         offer => offer?,
     };
-    let applications = accounts.applications_of(offer.id, &offer.user, accounts.identity.backend.now()).await?;
+    let applications = accounts.applications_of(offer.id, &offer.user, accounts.identity.now()).await?;
     let applications: Vec<String> = applications.into_iter().map(|application| application.name).collect();
     let signed_in_as = if visitor.context.is_signed_in() { visitor.state().await?.address()? } else { None };
     let signed_in_as = signed_in_as.map(|address| address.to_string());

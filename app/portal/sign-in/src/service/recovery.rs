@@ -38,7 +38,7 @@ impl SignIn {
     /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
     pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
         let ticket = self.identity.backend.open_link(&tables::recovery_ticket(), text).ok_or(Refusal::LinkExpired)?;
-        let user = self.identity.repository.load_or_default(ticket.user, self.identity.backend.now()).await?;
+        let user = self.identity.repository.load_or_default(ticket.user, self.identity.now()).await?;
         if !is_valid_link(&mut self.identity.backend.begin(), &ticket, &user).await? {
             return Err(Refusal::LinkExpired.into());
         }
@@ -107,7 +107,7 @@ impl SignIn {
     ///
     /// [`Refusal::NoSignIn`] if no recovery is pending, or the recovery link is no longer valid.
     pub async fn finish_recovery(&self, context: &SessionContext, review: FactorReview) -> Result<CompletedSignIn> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let (pending, user) =
             self.identity.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let ticket = self.link_of_pending_recovery(context, pending, &user).await?.ok_or(Refusal::NoSignIn)?;
@@ -175,7 +175,7 @@ impl SignIn {
     }
 
     async fn redeem_access_code(&self, context: &SessionContext, code: &AccessCode) -> Result<Option<CompletedSignIn>> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let (pending, user) =
             self.identity.sessions.pending_sign_in_or_recovery(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let attempts_left = self.count_access_code_attempt(context, pending, now).await?;

@@ -8,6 +8,7 @@ mod tests;
 
 use std::fmt;
 
+use derive_more::Display;
 use postern_core::model::Target;
 use postern_core::model::host::{host_name, is_subdomain, is_within};
 use serde::{Deserialize, Serialize};
@@ -106,7 +107,7 @@ impl fmt::Display for HostPattern {
 }
 
 /// An upper-case HTTP method (RFC 9110 §9.1).
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, Display)]
 pub struct Method(String);
 
 /// Error returned when parsing an HTTP method fails.
@@ -147,12 +148,6 @@ impl Method {
     /// Returns whether a rule for this method applies to `other`. `GET` also matches `HEAD`.
     fn covers(&self, other: &Self) -> bool {
         self == other || (self.is_get() && other.0 == "HEAD")
-    }
-}
-
-impl fmt::Display for Method {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
     }
 }
 

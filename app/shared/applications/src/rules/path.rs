@@ -5,6 +5,7 @@
 
 use std::borrow::Cow;
 
+use derive_more::Display;
 use percent_encoding::percent_decode_str;
 use serde::{Deserialize, Serialize};
 
@@ -13,7 +14,8 @@ const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f
                           \u{fe6a}\u{ff05}\u{37e}\u{fe54}\u{ff1b}\u{fe56}\u{ff1f}\u{fe5f}\u{ff03}";
 
 /// A path prefix that matches whole segments: `/admin` covers `/admin` and `/admin/users`, not `/administrator`.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, Display)]
+#[display("/{}", _0.join("/"))]
 pub struct PathPrefix(Vec<String>);
 
 /// Error returned when the input is not a literal, canonical path.
@@ -25,12 +27,6 @@ pub enum InvalidPrefix {
     /// The prefix looks like a glob, regular expression, route template or list.
     #[error("patterns are not supported")]
     Pattern,
-}
-
-impl std::fmt::Display for PathPrefix {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "/{}", self.0.join("/"))
-    }
 }
 
 impl PathPrefix {

@@ -216,7 +216,7 @@ impl Maintenance {
         let accounts = ids.len() as u64;
         self.rebuild_accounts(&ids, |done| on_progress(done, 2 * accounts)).await?;
 
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         queued_jobs::requeue(&*self.identity.backend.store, &self.backup_sealer(), now).await?;
 
         let mut done = accounts;

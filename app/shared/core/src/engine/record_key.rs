@@ -4,7 +4,8 @@
 
 use std::fmt;
 use std::marker::PhantomData;
-use std::ops::Deref;
+
+use derive_more::Deref;
 
 use crate::port::Key;
 
@@ -17,7 +18,9 @@ pub const KIB: usize = 1024;
 /// and the compiler checks the type of every read and write against it.
 ///
 /// Every constructor takes the [size limit](Self::max_bytes) of the value.
+#[derive(Deref)]
 pub struct RecordKey<T> {
+    #[deref]
     key: Key,
     max_bytes: usize,
     value_type: PhantomData<fn(T) -> T>,
@@ -55,14 +58,6 @@ impl<T> RecordKey<T> {
     /// Returns the key without its type and size limit, as the `Store` trait takes it.
     pub fn untyped(&self) -> Key {
         self.key.clone()
-    }
-}
-
-impl<T> Deref for RecordKey<T> {
-    type Target = Key;
-
-    fn deref(&self) -> &Key {
-        &self.key
     }
 }
 

@@ -3,14 +3,16 @@
 use std::fmt;
 use std::str::FromStr;
 
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 
 use super::typed_text::{is_invisible, trim_invisible};
 
 /// An email address that Postern can send to: `local@domain` with an ASCII dot-atom before the `@` (RFC 5321 §4.1.2; no
 /// quoted strings, `%` or `!`) and a domain of at least two labels, 254 characters in all.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Display)]
 #[serde(into = "String", try_from = "String")]
+#[display("{original}")]
 pub struct EmailAddress {
     original: String,
     at_index: usize,
@@ -124,12 +126,6 @@ impl TryFrom<String> for EmailAddress {
 
     fn try_from(stored: String) -> Result<Self, AddressError> {
         Self::parse_existing(&stored)
-    }
-}
-
-impl fmt::Display for EmailAddress {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.original)
     }
 }
 

@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use data_encoding::{BASE64, HEXLOWER};
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 use subtle::{Choice, ConstantTimeEq as _};
@@ -20,7 +21,7 @@ const MAX_PASTED_BYTES: usize = 512;
 ///
 /// The key is sent by email, and grants nothing without the [`ApiSecret`]. Parsing ignores white space, invisible
 /// characters and case.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Display)]
 #[serde(into = "String", try_from = "String")]
 pub struct ApiKey(String);
 
@@ -52,12 +53,6 @@ impl FromStr for ApiKey {
 }
 
 string_conversions!(ApiKey);
-
-impl fmt::Display for ApiKey {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
 
 impl fmt::Debug for ApiKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -107,7 +102,7 @@ impl FromStr for ApiSecret {
 }
 
 /// The id of an MFA API user or email code: a UUID of the service's choice, or a random UUIDv4 (RFC 9562 §5.4).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display)]
 #[serde(into = "String", try_from = "String")]
 pub struct SubjectId(Uuid);
 
@@ -138,12 +133,6 @@ impl FromStr for SubjectId {
 }
 
 string_conversions!(SubjectId);
-
-impl fmt::Display for SubjectId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(f)
-    }
-}
 
 impl fmt::Debug for SubjectId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

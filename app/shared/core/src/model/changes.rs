@@ -3,11 +3,11 @@
 //! A *report* is the use of such a link. A *withdrawal* invalidates the invitations and recovery links that the account
 //! has issued to other people, either within a range of changes or with a particular admin token.
 
-use std::fmt;
 use std::num::ParseIntError;
 use std::ops::Range;
 use std::str::FromStr;
 
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 
 use super::{AdminTokenId, FactorId, Timestamp, UserId};
@@ -22,7 +22,7 @@ const MAX_WITHDRAWALS: usize = 32;
 
 /// Orders the changes of one account. A hybrid logical clock in milliseconds: it increases with each change even if the
 /// clocks of instances differ, and does not repeat after a restore from a backup.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display)]
 pub struct ChangeNumber(i64);
 
 impl ChangeNumber {
@@ -35,12 +35,6 @@ impl ChangeNumber {
     #[must_use]
     pub const fn successor(self) -> Self {
         Self(self.0 + 1)
-    }
-}
-
-impl fmt::Display for ChangeNumber {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.fmt(formatter)
     }
 }
 

@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
-use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 
+use derive_more::Deref;
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -118,16 +118,8 @@ impl SessionContext {
 
 /// A [`SessionContext`] that belongs to an account. A use case that serves only accounts takes this type, so a page
 /// that admits visitors cannot call it by mistake. The use case still checks that the session has not ended meanwhile.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Deref)]
 pub struct AccountContext(SessionContext);
-
-impl Deref for AccountContext {
-    type Target = SessionContext;
-
-    fn deref(&self) -> &SessionContext {
-        &self.0
-    }
-}
 
 /// A request to rotate the session id, which the session middleware carries out after the handler. Clones share their
 /// state, and a request cannot be taken back.

@@ -1,15 +1,15 @@
 //! The factor record shared by all factor kinds.
 
 use std::borrow::Cow;
-use std::fmt;
 
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 
 use super::{Browser, BrowserName, ChangeNumber, FactorId, Secret, SessionHandle, Timestamp, secret};
 
 /// The stable name of a factor kind, for instance `totp`. Each module of [`factor`](crate::factor) defines its own.
 /// The name is stored and is part of the API.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, Display)]
 #[serde(transparent)]
 pub struct FactorKind(Cow<'static, str>);
 
@@ -26,12 +26,6 @@ impl FactorKind {
     /// Returns the name.
     pub fn as_str(&self) -> &str {
         &self.0
-    }
-}
-
-impl fmt::Display for FactorKind {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
     }
 }
 

@@ -1,5 +1,6 @@
 //! Client errors: the reasons a request can be rejected.
 
+use derive_more::From;
 use serde::{Deserialize, Serialize};
 
 use super::{AddressError, FactorId, FactorKind, PasskeyError, RequestField, Timestamp};
@@ -8,7 +9,7 @@ use super::{AddressError, FactorId, FactorKind, PasskeyError, RequestField, Time
 ///
 /// A reason that only one feature has belongs in that feature's own enum. If a feature needs only a different message,
 /// it uses a shared reason, and its page chooses the wording.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, From)]
 pub enum Refusal {
     /// There is no session, or it has ended.
     NoSession,
@@ -17,6 +18,7 @@ pub enum Refusal {
     /// The input is not a well-formed one-time code or recovery code. Not counted as an attempt.
     NotACode,
     /// The input is not a supported email address.
+    #[from]
     NotAnAddress(AddressError),
     /// The value of this field is invalid or out of range.
     BadSetting(RequestField),
@@ -242,10 +244,4 @@ pub enum Hint {
         /// The next expected counter.
         expected: u64,
     },
-}
-
-impl From<AddressError> for Refusal {
-    fn from(error: AddressError) -> Self {
-        Self::NotAnAddress(error)
-    }
 }

@@ -1,9 +1,9 @@
 //! User names: short, unique and permanent names of accounts.
 
-use std::fmt;
 use std::str::FromStr;
 
 use data_encoding::HEXLOWER;
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 
 use super::EmailAddress;
@@ -22,7 +22,7 @@ const PRIVILEGED: [&str; 3] = ["admin", "administrator", "root"];
 const FALLBACK: &str = "user";
 
 /// A user name: 1 to 20 lower-case ASCII letters and digits, with single dots, dashes or underscores between them.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display)]
 #[serde(into = "String", try_from = "String")]
 pub struct UserName(String);
 
@@ -93,12 +93,6 @@ impl FromStr for UserName {
 }
 
 string_conversions!(UserName);
-
-impl fmt::Display for UserName {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
 
 #[cfg(test)]
 mod tests {

@@ -40,7 +40,7 @@ impl HardwareTokens {
     /// # Errors
     /// Fails if the store cannot be read. A single unreadable record is logged and skipped instead.
     pub async fn page(&self, after: Option<String>, limit: usize) -> Result<Paged<InventoryRecord>, InternalError> {
-        self.identity.backend.records.page(&tables::tokens(after, limit), self.identity.backend.now()).await
+        self.identity.backend.records.page(&tables::tokens(after, limit), self.identity.now()).await
     }
 
     /// Takes a token away from an account and returns it to the inventory. If the user had confirmed the token, its

@@ -1,9 +1,9 @@
 //! The filters and sort orders of the list of people.
 
 use std::cmp::Ordering;
-use std::fmt;
 use std::time::Duration;
 
+use derive_more::Display;
 use postern_core::model::{EmailAddress, FactorLevel, GroupId, Timestamp, UserId};
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
@@ -184,7 +184,8 @@ impl AccountOrder {
 }
 
 /// An order, or its reverse.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Display)]
+#[display("{}{}", if *is_reversed { "-" } else { "" }, order.name())]
 pub struct AccountSort {
     /// What the accounts are compared by.
     pub order: AccountOrder,
@@ -208,12 +209,6 @@ impl AccountSort {
 impl From<AccountOrder> for AccountSort {
     fn from(order: AccountOrder) -> Self {
         Self { order, is_reversed: false }
-    }
-}
-
-impl fmt::Display for AccountSort {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", if self.is_reversed { "-" } else { "" }, self.order.name())
     }
 }
 

@@ -65,6 +65,7 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
         routes.map_description(move |mut document| {
             for operation in document.paths.paths.values_mut().flat_map(operations) {
                 operation.tags = Some(vec![tag.name.to_owned()]);
+                operation.security.get_or_insert_with(|| vec![tag.group.security()]);
             }
             document
         })

@@ -1,5 +1,7 @@
 //! OpenAPI tags. A feature declares its own, and registers it with [`ApiRouter::tagged`](super::ApiRouter::tagged).
 
+use utoipa::openapi::SecurityRequirement;
+
 /// An area of the API, which has its own page in the reference.
 #[derive(Clone, Copy, Debug)]
 pub struct Tag {
@@ -29,6 +31,16 @@ pub enum TagGroup {
 }
 
 impl TagGroup {
+    /// Returns the credentials that the group's routes need, unless a route names its own.
+    pub(super) fn security(self) -> SecurityRequirement {
+        let schemes: &[&str] = match self {
+            Self::MfaApi => &["apiKey", "apiSecret"],
+            Self::Sessions => &["session"],
+            Self::AdminApi | Self::Tools | Self::Portal => &[],
+        };
+        schemes.iter().fold(SecurityRequirement::default(), |all, scheme| all.add(*scheme, [""; 0]))
+    }
+
     /// Returns the heading, which is always in English.
     pub const fn name(self) -> &'static str {
         match self {

@@ -163,7 +163,6 @@ async fn show_area(
     get,
     path = OPENAPI,
     operation_id = "showDescription",
-    security(()),
     responses((status = OK, description = "An OpenAPI document.", body = Object), ErrorResponses<(ApiRoute,)>),
 )]
 async fn openapi(Extension(json): Extension<SerializedDocument>) -> impl IntoResponse {

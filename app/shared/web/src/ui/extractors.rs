@@ -11,10 +11,10 @@
 //! such as `Extension(StartSession::OrTransient)`. For a form, [its route](super::FormRoute::session) decides whether a
 //! session is started.
 
-use std::ops::Deref;
 use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, OptionalFromRequestParts};
+use derive_more::Deref;
 use http::request::Parts;
 use postern_core::engine::none_if_refused;
 use postern_core::model::{AccountContext, Refusal, SessionContext};
@@ -44,21 +44,14 @@ impl<S: Sync> FromRequestParts<S> for Visitor {
 }
 
 /// Somebody who is signed in to an account. Anybody else is sent to sign in, or is told that their session has ended.
-#[derive(Clone)]
+#[derive(Clone, Deref)]
 pub struct SignedIn {
     /// Evidence that the session is signed in. Services that act on an account take this as an argument.
     pub account: AccountContext,
     /// The account as it was at the start of the request.
     pub state: Arc<SessionState>,
+    #[deref]
     visitor: Visitor,
-}
-
-impl Deref for SignedIn {
-    type Target = Visitor;
-
-    fn deref(&self) -> &Visitor {
-        &self.visitor
-    }
 }
 
 impl TryFrom<Visitor> for SignedIn {

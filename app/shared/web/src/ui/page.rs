@@ -1,11 +1,10 @@
 //! The type for the portal's pages. Forms and return addresses can only lead to a page that is declared in the code,
 //! which prevents open redirects.
 
-use std::fmt;
-
 use axum::Router;
 use axum::handler::Handler;
 use axum::routing::get;
+use derive_more::Display;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -25,7 +24,7 @@ macro_rules! pages {
 }
 
 /// A page that some crate has declared with [`pages!`](crate::pages). It is stored as its path.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Display)]
 #[serde(transparent)]
 pub struct Page(&'static str);
 
@@ -57,12 +56,6 @@ impl Page {
     /// Returns the path with a query string, which must be encoded and may be empty.
     pub fn with_query(self, query: &str) -> String {
         if query.is_empty() { self.to_string() } else { format!("{self}?{query}") }
-    }
-}
-
-impl fmt::Display for Page {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.path())
     }
 }
 

@@ -83,7 +83,7 @@ impl DirectoryService {
         }
         self.sync.settings().ok_or(ManagementRefusal::NoDirectory)?;
         if let DirectoryRequest::Link { address, .. } = &request
-            && let Some(found) = self.admin.repository.find_by_address(address, self.admin.backend.now()).await?
+            && let Some(found) = self.admin.repository.find_by_address(address, self.admin.now()).await?
         {
             self.admin.check_target(&found.user)?;
         }

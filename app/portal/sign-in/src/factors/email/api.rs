@@ -49,7 +49,6 @@ struct OtpSent {
     post,
     path = "/api/v1/otp",
     operation_id = "sendEmailCode",
-    security(("session" = [])),
     request_body(content = SendOtp, description = "The email address."),
     responses(
         (status = ACCEPTED, description = "The email was queued.", body = OtpSent),
@@ -62,7 +61,7 @@ async fn send(
     Json(SendOtp { email }): Json<SendOtp>,
 ) -> ApiResult<impl IntoResponse> {
     let sent = codes.send(&context, CodeForm::ConfirmAddress, &email).await?;
-    let now = codes.identity.backend.now();
+    let now = codes.identity.now();
     let SendReceipt { to, expires_at, resend_at, .. } = sent;
     let body = OtpSent {
         sent_to: to.masked(),
@@ -79,7 +78,6 @@ async fn send(
     post,
     path = "/api/v1/otp/verify",
     operation_id = "verifyEmailCode",
-    security(("session" = [])),
     request_body(content = Otp, description = "The code from the email."),
     responses(
         (status = OK, description = "Whether the code was correct.", body = Status,
@@ -96,7 +94,7 @@ async fn verify(
     let verified = codes.verify(&context, &otp.code()?).await;
     // After too many wrong attempts, the `CodeVoid` error tells the client to wait until `resend_at` before it requests
     // a new code. Once that time has passed, there is nothing to wait for, so return `NoPendingCode` instead.
-    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.identity.backend.now())
+    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.identity.now())
     {
         return Err(Refusal::NoPendingCode.into());
     }

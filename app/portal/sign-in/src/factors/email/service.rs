@@ -60,7 +60,7 @@ impl EmailCodes {
     async fn try_send(&self, context: &SessionContext, form: CodeForm, address: &str) -> Result<SendReceipt> {
         let purpose = form.purpose();
         let to: EmailAddress = address.parse().map_err(Refusal::from)?;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         context.session.check_live(now)?;
 
         self.check_may_request_code(context, form, &to, now).await?;
@@ -151,7 +151,7 @@ impl EmailCodes {
     /// # Errors
     /// Fails if the record is corrupt.
     pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let slot = self.slot(context.session.handle, purpose);
         let Some(pending) = slot.get().await? else { return Ok(None) };
 

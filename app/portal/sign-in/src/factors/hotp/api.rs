@@ -71,7 +71,6 @@ struct HotpEnrolmentResponse {
     post,
     path = "/api/v1/hotp",
     operation_id = "beginHotp",
-    security(("session" = [])),
     request_body(
         content = BeginHotp,
         description = "Optional HOTP settings. Postern generates the secret, and rejects a request that contains \
@@ -107,7 +106,6 @@ async fn begin(
     post,
     path = "/api/v1/hotp/verify",
     operation_id = "verifyHotp",
-    security(("session" = [])),
     request_body(content = Otp, description = "The code that the token shows."),
     responses(
         (status = OK, description = "Whether the code was correct, and the next counter.", body = Status,
@@ -144,7 +142,6 @@ struct TwoOtps {
     post,
     path = "/api/v1/hotp/resync",
     operation_id = "resyncHotp",
-    security(("session" = [])),
     request_body(content = TwoOtps, description = "Two consecutive codes."),
     responses(
         (status = OK, description = "Whether the codes were correct, and the next counter.", body = Status,
@@ -188,7 +185,6 @@ async fn respond(verified: Result<Passed>, service: &HotpService, context: &Sess
     delete,
     path = "/api/v1/hotp",
     operation_id = "removeHotp",
-    security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
 async fn remove(

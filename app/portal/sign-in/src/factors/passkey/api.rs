@@ -50,7 +50,6 @@ struct BeginRegistration {
     post,
     path = "/api/v1/security-keys/registration",
     operation_id = "beginKeyRegistration",
-    security(("session" = [])),
     request_body(content = BeginRegistration, description = "Optional settings for the new passkey."),
     responses(
         (status = OK, description = "The options to pass to `navigator.credentials.create()`.", body = CreationOptions),
@@ -86,7 +85,6 @@ struct KeySummary {
     put,
     path = "/api/v1/security-keys/registration",
     operation_id = "finishKeyRegistration",
-    security(("session" = [])),
     request_body(content = RegistrationResponseJSON, description = "The credential that the browser created."),
     responses(
         (status = CREATED, description = "The passkey was registered.", body = KeySummary,
@@ -111,7 +109,6 @@ async fn finish_registration(
     post,
     path = "/api/v1/security-keys/authentication",
     operation_id = "beginKeyAuthentication",
-    security(("session" = [])),
     responses(
         (status = OK, description = "The options to pass to `navigator.credentials.get()`.", body = RequestOptions),
         ErrorResponses<(SessionRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
@@ -144,7 +141,6 @@ pub struct Verified {
     put,
     path = "/api/v1/security-keys/authentication",
     operation_id = "finishKeyAuthentication",
-    security(("session" = [])),
     request_body(content = AuthenticationResponseJSON, description = "The credential that the browser returned."),
     responses(
         (status = OK, description = "The passkey was verified.", body = Verified,
@@ -173,7 +169,6 @@ async fn finish_authentication(
     post,
     path = "/api/v1/security-keys/{id}/role-confirmation",
     operation_id = "beginRoleConfirmation",
-    security(("session" = [])),
     params(("id" = String, Path, description = "The id of the passkey to confirm.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The options to pass to `navigator.credentials.get()`.", body = RequestOptions),
@@ -205,7 +200,6 @@ struct Rename {
     patch,
     path = "/api/v1/security-keys/{id}",
     operation_id = "renameKey",
-    security(("session" = [])),
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(content = Rename, description = "The new name."),
     responses(
@@ -232,7 +226,6 @@ async fn rename(
     delete,
     path = "/api/v1/security-keys/{id}",
     operation_id = "removeKey",
-    security(("session" = [])),
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
@@ -277,7 +270,6 @@ struct VaultKey {
     get,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "listVaultKeys",
-    security(("session" = [])),
     responses(
         (status = OK, description = "The passkeys that can open a vault.", body = VaultKeys),
         ErrorResponses<(SessionRoute,)>,
@@ -331,7 +323,6 @@ struct StoreVaultId {
     put,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "storeVaultId",
-    security(("session" = [])),
     request_body(content = StoreVaultId, description = "One of the account's passkeys, and the encrypted ID of the \
         vault that it should open."),
     responses(
@@ -377,7 +368,6 @@ struct RemoveVaultId {
     delete,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "removeVaultId",
-    security(("session" = [])),
     request_body(content = RemoveVaultId, description = "A passkey of the account."),
     responses(
         (status = NO_CONTENT, description = "The passkey is no longer linked to a vault."),

@@ -155,7 +155,7 @@ impl PasskeyService {
         // Validate the name first. If it is invalid, the challenge stays unused, and the user can retry without
         // touching the security key again.
         let name = name.map(checked_name).transpose()?;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
         let scope = (&*context.session.handle.to_string(), CeremonyKind::Registration);
         let stored = ceremony::take(&self.identity.backend.records, scope, &hash, now).await?;
@@ -256,7 +256,7 @@ impl PasskeyService {
             scope,
             &ceremony.challenge_hash(),
             ceremony,
-            self.identity.backend.now(),
+            self.identity.now(),
         )
         .await
     }
@@ -290,7 +290,7 @@ impl PasskeyService {
         response: &AuthenticationResponse,
     ) -> Result<Passed> {
         let context = request.context;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let hash = response.challenge_hash().map_err(Refusal::BadAssertion)?;
         let scope = (&*context.session.handle.to_string(), kind);
 
@@ -354,8 +354,7 @@ impl PasskeyService {
     ) -> Result<(FactorId, CompletedSignIn)> {
         let outcome = self.verify_passkey(context, response, cookie).await;
         if matches!(outcome, Err(UseCaseError::Refused(_))) {
-            let holder =
-                self.identity.repository.last_holder(response.credential_id(), self.identity.backend.now()).await?;
+            let holder = self.identity.repository.last_holder(response.credential_id(), self.identity.now()).await?;
             self.identity.verifier.audit_failure(context, holder, &KIND, &outcome);
         }
 
@@ -376,7 +375,7 @@ impl PasskeyService {
         cookie: Option<&CeremonyCookie>,
     ) -> Result<(SessionContext, FactorId, CompletedSignIn)> {
         let bad_assertion = Refusal::BadAssertion;
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         let hash = response.challenge_hash().map_err(bad_assertion)?;
         let (found, key) = self.find_passkey(response, now).await?;
 

@@ -186,7 +186,7 @@ impl RecoveryCodeService {
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
-        let now = self.identity.backend.now();
+        let now = self.identity.now();
         // Hashing jobs wait in a bounded queue. Join the queue before counting the attempt, so that the user loses no
         // attempt if the queue is full.
         let permit =

@@ -57,7 +57,6 @@ struct BeginTotp {
     post,
     path = "/api/v1/totp",
     operation_id = "beginTotp",
-    security(("session" = [])),
     request_body(
         content = BeginTotp,
         description = "Optional TOTP settings. Postern generates the secret, and rejects a request that contains \
@@ -90,7 +89,6 @@ async fn begin(
     post,
     path = "/api/v1/totp/verify",
     operation_id = "verifyTotp",
-    security(("session" = [])),
     request_body(content = Otp, description = "The code that the app shows."),
     responses(
         (status = OK, description = "Whether the code was correct.", body = Status,
@@ -115,7 +113,6 @@ async fn verify(
     delete,
     path = "/api/v1/totp",
     operation_id = "removeTotp",
-    security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
 async fn remove(

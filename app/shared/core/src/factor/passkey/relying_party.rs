@@ -1,10 +1,10 @@
 //! The site that a credential belongs to. In WebAuthn, this is the relying party (WebAuthn §5.1.3). In U2F, it is the
 //! AppID (FIDO AppID and Facet Specification 3.1).
 
-use std::fmt;
 use std::str::FromStr;
 
 use data_encoding::BASE64URL_NOPAD;
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use url::{Host, Position, Url};
@@ -115,8 +115,9 @@ fn is_host_name(domain: &str) -> bool {
 }
 
 /// A U2F AppID, kept verbatim. Facet lists are not supported, so pages must be same-origin with the AppID.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, Display)]
 #[serde(try_from = "String", into = "String")]
+#[display("{text}")]
 pub struct AppId {
     text: String,
     origin: String,
@@ -184,12 +185,6 @@ impl FromStr for AppId {
 }
 
 string_conversions!(AppId);
-
-impl fmt::Display for AppId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.text)
-    }
-}
 
 #[cfg(test)]
 mod tests {

@@ -1,9 +1,9 @@
 //! Groups of accounts. An application can admit all members of a group.
 
 use std::cmp::Ordering;
-use std::fmt;
 use std::str::FromStr;
 
+use derive_more::Display;
 use serde::{Deserialize, Serialize};
 
 use crate::model::GroupId;
@@ -28,7 +28,7 @@ pub struct Group {
 
 /// The name of a group: 1 to 32 ASCII letters, digits, dots, dashes and underscores. Applications get the names of an
 /// account's groups as they were written, but names are compared without regard to case.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize, Display)]
 #[serde(into = "String", try_from = "String")]
 pub struct GroupName(String);
 
@@ -79,12 +79,6 @@ impl FromStr for GroupName {
 }
 
 string_conversions!(GroupName);
-
-impl fmt::Display for GroupName {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
 
 #[cfg(test)]
 mod tests {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use derive_more::From;
 use leptos::prelude::*;
 use postern_identity::i18n::{CountdownMessage, Message};
 
@@ -23,24 +24,14 @@ pub enum NoteKind {
 }
 
 /// Banner text, either static or with a countdown.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, From)]
 pub enum NoteText {
     /// A text that does not change.
+    #[from]
     Message(Message),
     /// A text with a timer, which a script counts down.
+    #[from]
     CountdownMessage(CountdownMessage),
-}
-
-impl From<Message> for NoteText {
-    fn from(message: Message) -> Self {
-        Self::Message(message)
-    }
-}
-
-impl From<CountdownMessage> for NoteText {
-    fn from(message: CountdownMessage) -> Self {
-        Self::CountdownMessage(message)
-    }
 }
 
 /// View model for a status or error banner. A page shows at most one, besides [`EmailDelayNote`].

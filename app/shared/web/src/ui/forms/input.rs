@@ -1,9 +1,9 @@
 //! Form bodies (`application/x-www-form-urlencoded`, WHATWG URL §5.1) and their values.
 
-use std::ops::Deref;
 use std::str::FromStr;
 
 use data_encoding::BASE64URL_NOPAD;
+use derive_more::Deref;
 use percent_encoding::percent_decode;
 use postern_core::model::{Code, Refusal, RequestField, Secret};
 use serde::de::DeserializeOwned;
@@ -27,7 +27,7 @@ pub struct Text(Option<Secret<String>>);
 
 /// Like [`Text`], for a code, a ticket or any other secret. It is left out when a refused form is saved, so
 /// no later page can show it again.
-#[derive(Clone, Debug, Default, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize, Deref)]
 #[serde(transparent)]
 pub struct SecretText(Text);
 
@@ -40,14 +40,6 @@ impl Serialize for Text {
 impl Serialize for SecretText {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_none()
-    }
-}
-
-impl Deref for SecretText {
-    type Target = Text;
-
-    fn deref(&self) -> &Text {
-        &self.0
     }
 }
 
