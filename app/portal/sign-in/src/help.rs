@@ -10,24 +10,19 @@ pub fn routes() -> Router<SignIn> {
 }
 
 async fn load_page() -> UiResult {
-    Ok(Reply::page(t!("sign-in-help"), &[], view! { <HelpPage contact=contact() /> }))
-}
-
-#[component]
-pub fn HelpPage(contact: String) -> impl IntoView {
     let topics = [
         message!("sign-in-help-no-passkey"),
         message!("sign-in-other-device"),
         if holds_emails() {
-            message!("sign-in-help-held", contact = &contact)
+            message!("sign-in-help-held", contact = contact())
         } else {
             message!("sign-in-help-no-email")
         },
         message!("sign-in-help-lost"),
-        message!("sign-in-help-locked-out", contact = contact),
+        message!("sign-in-help-locked-out", contact = contact()),
     ];
     let topic = |Message { title, text }| view! { <section><h2>{title}</h2><p class="quiet">{text}</p></section> };
-    view! {
+    let page = view! {
         <CardPage>
             <Emblem icon=IconName::LifeBuoy />
             <Heading title=t!("sign-in-help") />
@@ -35,5 +30,6 @@ pub fn HelpPage(contact: String) -> impl IntoView {
             <ButtonLink label=t!("access-code-use") href=paths::RECOVER.path() kind=Kind::Outlined />
             <ButtonLink label=t!("sign-in-help-back") href=Page::SIGN_IN.path() />
         </CardPage>
-    }
+    };
+    Ok(Reply::page(t!("sign-in-help"), &[], page))
 }

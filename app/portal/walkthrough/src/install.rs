@@ -7,20 +7,16 @@ pub fn routes() -> Router<IdentityServices> {
 }
 
 async fn load_page(_: Visitor) -> UiResult {
-    Ok(Reply::page(t!("install-title"), &[], view! { <InstallPage /> }))
-}
-
-#[component]
-fn InstallPage() -> impl IntoView {
     let guide = with_code(&t!("install-guide", file = SLOT), "docs/operate/install.md");
-    view! {
+    let page = view! {
         <SingleColumn class="install">
             <Heading title=t!("install-title") lede=t!("install-intro") />
             {package_section()}
             {compose_section()}
             <p>{guide}</p>
         </SingleColumn>
-    }
+    };
+    Ok(Reply::page(t!("install-title"), &[], page))
 }
 
 fn package_section() -> AnyView {

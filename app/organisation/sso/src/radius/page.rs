@@ -45,15 +45,6 @@ pub(super) fn note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> O
     }
 }
 
-/// The view model of the page.
-pub(crate) struct Connect {
-    pub application: ApplicationVerdict,
-    pub user_name: String,
-    pub note: Option<NoteView>,
-    /// Where an authenticator app is added, with a return address.
-    pub add_app_url: String,
-}
-
 async fn load_page(Enrolled(me): Enrolled, State(services): State<ConnectServices>) -> UiResult {
     let ConnectServices { radius, accounts } = services;
     let state = &me.state;
@@ -71,13 +62,26 @@ async fn load_page(Enrolled(me): Enrolled, State(services): State<ConnectService
     let back = ReturnAddress::new(&me.site, Destination::PageWithQuery(PAGE, id_query(&application.id)))?;
     let title = t!("connect-heading", name = &application.name);
 
-    let connect = Connect {
-        application,
-        user_name,
-        note: note(&flash, codes_left, state.now),
-        add_app_url: back.append_to(Page::ADD_APP.path()),
+    let note = note(&flash, codes_left, state.now);
+    let obstacle = obstacle(&application, back.append_to(Page::ADD_APP.path()));
+    let ApplicationVerdict { name, description, url, .. } = application;
+    let content = obstacle.unwrap_or_else(|| instructions(user_name, url));
+
+    let page = view! {
+        <CardPage>
+            <Emblem icon=IconName::Terminal />
+            <Heading title=t!("connect-heading", name = name) lede=description.unwrap_or_else(|| t!("connect-intro")) />
+            <Note note />
+            <Card>
+                {content}
+                <div class="actions">
+                    <ButtonLink label=t!("connect-refused", "action") href=Page::ACTIVITY.path() kind=Kind::Outlined />
+                    <ButtonLink label=t!("applications-heading") href=Page::ACCOUNT.path() kind=Kind::Quiet />
+                </div>
+            </Card>
+        </CardPage>
     };
-    Ok(Reply::page(title, &["countdown.js"], view! { <ConnectPage connect /> }))
+    Ok(Reply::page(title, &["countdown.js"], page))
 }
 
 /// Returns the name that the account's owner enters for RADIUS. That is their login name, or their email address if
@@ -124,29 +128,6 @@ async fn summarize(me: SignedIn, form: UnlockApplication) -> UiResult<ActionSumm
     let name = application.map(|application| application.name).unwrap_or_default();
     let summary = ActionSummary::new(t!("connect-locked", "action"));
     Ok(summary.detail(t!("connect-application"), name))
-}
-
-#[component]
-pub(super) fn ConnectPage(connect: Connect) -> impl IntoView {
-    let Connect { application, user_name, note, add_app_url } = connect;
-    let obstacle = obstacle(&application, add_app_url);
-    let ApplicationVerdict { name, description, url, .. } = application;
-    let content = obstacle.unwrap_or_else(|| instructions(user_name, url));
-
-    view! {
-        <CardPage>
-            <Emblem icon=IconName::Terminal />
-            <Heading title=t!("connect-heading", name = name) lede=description.unwrap_or_else(|| t!("connect-intro")) />
-            <Note note />
-            <Card>
-                {content}
-                <div class="actions">
-                    <ButtonLink label=t!("connect-refused", "action") href=Page::ACTIVITY.path() kind=Kind::Outlined />
-                    <ButtonLink label=t!("applications-heading") href=Page::ACCOUNT.path() kind=Kind::Quiet />
-                </div>
-            </Card>
-        </CardPage>
-    }
 }
 
 fn instructions(user_name: String, url: Option<String>) -> AnyView {

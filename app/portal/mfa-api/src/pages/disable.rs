@@ -174,23 +174,10 @@ fn Consequences() -> impl IntoView {
 
 async fn load_disable_by_secret_page(visitor: Visitor) -> UiResult {
     let flash = visitor.flash(paths::DISABLE_BY_SECRET).await?;
-    Ok(Reply::page(t!("api-keys-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
-}
-
-#[server(prefix = "/forms", endpoint = "api-keys/disable-by-secret", protocol = HtmlForm<MfaApi>)]
-async fn disable_by_secret(key: Text, secret: SecretText) -> UiResult {
-    let visitor: Visitor = extract().await?;
-    let mfa_api = DisableBySecret::state();
-    let actor = session_actor(&*visitor.state().await?);
-    mfa_api.disable_by_secret(visitor.context.network, key.required()?, secret.required()?, &actor).await?;
-    Ok(KeyOutcome::Disabled.reply())
-}
-
-#[component]
-pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let now = site().now();
     let note = refusal_note(&flash, CredentialFields::Pair, now);
     let names = [field!(DisableBySecret.key), field!(DisableBySecret.secret)];
-    view! {
+    let page = view! {
         <CardPage>
             <Heading title=t!("api-keys-by-secret-heading") />
             <Note note />
@@ -205,5 +192,15 @@ pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView
                 </PostForm>
             </Card>
         </CardPage>
-    }
+    };
+    Ok(Reply::page(t!("api-keys-by-secret-title"), SCRIPTS, page))
+}
+
+#[server(prefix = "/forms", endpoint = "api-keys/disable-by-secret", protocol = HtmlForm<MfaApi>)]
+async fn disable_by_secret(key: Text, secret: SecretText) -> UiResult {
+    let visitor: Visitor = extract().await?;
+    let mfa_api = DisableBySecret::state();
+    let actor = session_actor(&*visitor.state().await?);
+    mfa_api.disable_by_secret(visitor.context.network, key.required()?, secret.required()?, &actor).await?;
+    Ok(KeyOutcome::Disabled.reply())
 }

@@ -52,12 +52,8 @@ async fn confirm_saved(key: Text, fingerprint: SecretText) -> UiResult {
 }
 
 fn secret_reply(shown: ShownSecret) -> Reply {
-    let page = view! { <SecretPage shown origin=site().origin() now=site().now() /> };
-    Reply::page(t!("api-keys-secret"), &["copy.js"], page)
-}
-
-#[component]
-pub fn SecretPage(shown: ShownSecret, origin: String, now: Timestamp) -> impl IntoView {
+    let origin = site().origin();
+    let now = site().now();
     let ShownSecret { key, name, secret, fingerprint } = shown;
     let title =
         name.map_or_else(|| t!("api-keys-secret-heading"), |name| t!("api-keys-secret-heading", "named", name = name));
@@ -65,7 +61,7 @@ pub fn SecretPage(shown: ShownSecret, origin: String, now: Timestamp) -> impl In
     let secret = secret.to_text().expose().clone();
     let calls = first_calls(&origin);
 
-    view! {
+    let page = view! {
         <SingleColumn class="wide topics api-keys">
             <Heading title />
             <Topic id="save" title=t!("api-keys-save") text=t!("api-keys-save", "text")>
@@ -84,7 +80,8 @@ pub fn SecretPage(shown: ShownSecret, origin: String, now: Timestamp) -> impl In
                 {calls}
             </Topic>
         </SingleColumn>
-    }
+    };
+    Reply::page(t!("api-keys-secret"), &["copy.js"], page)
 }
 
 /// Renders example shell commands for a new API key, which enrol, verify and remove a user.

@@ -101,20 +101,9 @@ async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
 async fn code_request_reply(form: RequestForm, error: Option<FormError>) -> UiResult {
     let holder = Holder::for_page(Page::QUORUM_REQUEST).await?;
     let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
-    Ok(Reply::page(t!("quorum-task-ask"), SCRIPTS, view! { <CodeRequestPage form holder error /> }).status(status))
-}
-
-async fn redeal_reply(form: RequestForm, error: Option<FormError>) -> UiResult {
-    let holder = Holder::for_page(paths::REDEAL).await?;
-    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
-    Ok(Reply::page(t!("quorum-task-replace"), SCRIPTS, view! { <RedealPage form holder error /> }).status(status))
-}
-
-#[component]
-pub fn CodeRequestPage(form: RequestForm, holder: Holder, error: Option<FormError>) -> impl IntoView {
     let note = error.map(FormError::show);
     let vault = holder.vault;
-    view! {
+    let page = view! {
         <CardWithRemarks remarks=remarks(&holder)>
             <Heading title=t!("quorum-task-ask") lede=t!("quorum-ask-intro") />
             <Note note />
@@ -123,14 +112,16 @@ pub fn CodeRequestPage(form: RequestForm, holder: Holder, error: Option<FormErro
                 <SessionFields form vault />
             </PostForm>
         </CardWithRemarks>
-    }
+    };
+    Ok(Reply::page(t!("quorum-task-ask"), SCRIPTS, page).status(status))
 }
 
-#[component]
-pub fn RedealPage(form: RequestForm, holder: Holder, error: Option<FormError>) -> impl IntoView {
+async fn redeal_reply(form: RequestForm, error: Option<FormError>) -> UiResult {
+    let holder = Holder::for_page(paths::REDEAL).await?;
+    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
     let note = error.map(FormError::show);
     let vault = holder.vault;
-    view! {
+    let page = view! {
         <CardWithRemarks remarks=remarks(&holder)>
             <Heading title=t!("quorum-task-replace") lede=t!("quorum-redeal-intro") />
             <Note note />
@@ -166,7 +157,8 @@ pub fn RedealPage(form: RequestForm, holder: Holder, error: Option<FormError>) -
                 <SessionFields form vault />
             </PostForm>
         </CardWithRemarks>
-    }
+    };
+    Ok(Reply::page(t!("quorum-task-replace"), SCRIPTS, page).status(status))
 }
 
 fn remarks(holder: &Holder) -> AnyView {

@@ -20,15 +20,10 @@ pub fn routes() -> Router<AccountPages> {
 async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> UiResult {
     let state = &me.state;
     let events = accounts.identity.activity.list(state.session.user, state.now).await?;
-    let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
-    let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };
-    Ok(Reply::page(t!("account-activity"), &[], page))
-}
-
-#[component]
-pub(super) fn ActivityPage(events: Vec<Event>, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
-    let rows: Vec<_> = events.iter().map(|event| event_row(event, &catalog, now)).collect();
-    view! {
+    let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND);
+    let catalog = catalog();
+    let rows: Vec<_> = events.iter().map(|event| event_row(event, &catalog, state.now)).collect();
+    let page = view! {
         <SingleColumn class="wide topics">
             <Heading title=t!("account-activity") />
             <Topic id="activity" title=t!("account-activity", "recent") text=t!("account-activity-text")>
@@ -38,7 +33,8 @@ pub(super) fn ActivityPage(events: Vec<Event>, catalog: FactorCatalog, now: Time
                 </div>
             </Topic>
         </SingleColumn>
-    }
+    };
+    Ok(Reply::page(t!("account-activity"), &[], page))
 }
 
 fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView {

@@ -3,7 +3,6 @@
 use postern_core::assurance::OwnerAction;
 use postern_core::factor::email_code::Purpose;
 use postern_identity::email::CodeForm;
-use postern_sign_in::factors::email::EmailCode;
 use postern_sign_in::factors::email::cards::{AddressCard, CodeEntryCard, SentCodeView};
 use postern_web::ui::prelude::*;
 
@@ -29,7 +28,28 @@ async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
     let current = state.account_address()?.to_string();
     let flash = me.flash(PAGE).await?;
     let pending = accounts.email_codes.pending(&me.account, Purpose::ChangeAddress).await?;
-    let page = view! { <ChangeAddressPage current pending flash now=state.now /> };
+    let now = state.now;
+    let content = if let Some(code) = pending.filter(|_| field!(SendCode.address).submitted().is_none()) {
+        let sent = SentCodeView::new(&code, &flash, now);
+        let heading = sent.heading(Some(CancelCode::PATH));
+        view! {
+            <Emblem icon=IconName::Mail />
+            {heading}
+            <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH />
+        }
+        .into_any()
+    } else {
+        let note = flash.note(now, &NewAddressWording);
+        view! {
+            <Heading title=t!("change-address-heading") lede=t!("change-address-intro", current = current) />
+            <Note note />
+            <AddressCard send=SendCode::PATH label=t!("change-address-address") hint=address_hint() />
+        }
+        .into_any()
+    };
+
+    let back = view! { <a href=Page::PROFILE.path()>{t!("change-address-back")}</a> };
+    let page = view! { <CardPage>{content}<p class="footnote">{back}</p></CardPage> };
     Ok(Reply::page(t!("account-change-address"), &["countdown.js"], page))
 }
 
@@ -72,35 +92,6 @@ async fn cancel_code() -> UiResult {
     let accounts = CancelCode::state();
     accounts.email_codes.cancel(&me.account, Purpose::ChangeAddress).await?;
     Ok(Reply::redirect(PAGE))
-}
-
-#[component]
-pub(super) fn ChangeAddressPage(
-    current: String,
-    pending: Option<EmailCode>,
-    flash: FlashMessage,
-    now: Timestamp,
-) -> impl IntoView {
-    let content = if let Some(code) = pending.filter(|_| field!(SendCode.address).submitted().is_none()) {
-        let sent = SentCodeView::new(&code, &flash, now);
-        let heading = sent.heading(Some(CancelCode::PATH));
-        view! {
-            <Emblem icon=IconName::Mail />
-            {heading}
-            <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH />
-        }
-        .into_any()
-    } else {
-        let note = flash.note(now, &NewAddressWording);
-        view! {
-            <Heading title=t!("change-address-heading") lede=t!("change-address-intro", current = current) />
-            <Note note />
-            <AddressCard send=SendCode::PATH label=t!("change-address-address") hint=address_hint() />
-        }
-        .into_any()
-    };
-
-    view! { <CardPage>{content}<p class="footnote"><a href=Page::PROFILE.path()>{t!("change-address-back")}</a></p></CardPage> }
 }
 
 struct NewAddressWording;

@@ -46,7 +46,26 @@ async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
         Some(stored) => simulated_codes(&stored.merge(&token.last_state).map_err(InternalError::from)?),
         None => None,
     };
-    let page = view! { <ConfirmTokenPage serial=token.serial.clone() demo_codes /> };
+    let serial = token.serial.clone();
+    let lede = t!("hardware-token-intro", serial = &serial);
+    let panel = demo_codes.map(|codes| with_demo_panel((), Some(demo_panel(serial.clone(), codes))));
+
+    let page = view! {
+        <FormPage icon=IconName::Token title=t!("hardware-token-heading") lede wording=&TokenWording>
+            <Card>
+                {panel}
+                <PostForm validated_by=ValidatedBy::Browser action=Confirm::PATH class="stack">
+                    <input type="hidden" name=field!(Confirm.serial) value=serial />
+                    <CodeField label=t!("hardware-token-first-code") field=field!(Confirm.code) autofocus=true />
+                    <CodeField label=t!("hardware-token-next-code") id="next-code" field=field!(Confirm.next_code) />
+                    <div class="actions">
+                        <Submit label=t!("hardware-token-confirm") />
+                        <ButtonLink label=t!("add-factor-other") href=Page::ADD_FACTOR.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </FormPage>
+    };
     Ok(Reply::page(t!("hardware-token-heading"), &["countdown.js"], page))
 }
 
@@ -90,29 +109,6 @@ async fn summarize(_: SignedIn, form: Confirm) -> UiResult<ActionSummary> {
 
 fn summary(serial: &str) -> ActionSummary {
     ActionSummary::new(t!("hardware-token-set-up", serial = serial))
-}
-
-#[component]
-pub(super) fn ConfirmTokenPage(serial: String, demo_codes: Option<[String; 2]>) -> impl IntoView {
-    let lede = t!("hardware-token-intro", serial = &serial);
-    let panel = demo_codes.map(|codes| with_demo_panel((), Some(demo_panel(serial.clone(), codes))));
-
-    view! {
-        <FormPage icon=IconName::Token title=t!("hardware-token-heading") lede wording=&TokenWording>
-            <Card>
-                {panel}
-                <PostForm validated_by=ValidatedBy::Browser action=Confirm::PATH class="stack">
-                    <input type="hidden" name=field!(Confirm.serial) value=serial />
-                    <CodeField label=t!("hardware-token-first-code") field=field!(Confirm.code) autofocus=true />
-                    <CodeField label=t!("hardware-token-next-code") id="next-code" field=field!(Confirm.next_code) />
-                    <div class="actions">
-                        <Submit label=t!("hardware-token-confirm") />
-                        <ButtonLink label=t!("add-factor-other") href=Page::ADD_FACTOR.path() kind=Kind::Quiet />
-                    </div>
-                </PostForm>
-            </Card>
-        </FormPage>
-    }
 }
 
 fn demo_panel(serial: String, codes: [String; 2]) -> AnyView {

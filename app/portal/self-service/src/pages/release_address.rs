@@ -15,7 +15,21 @@ pub fn routes() -> Router<AccountPages> {
 }
 
 async fn load_page(_: Enrolled) -> UiResult {
-    Ok(Reply::page(t!("recovery-release-former"), &["countdown.js"], view! { <ReleaseAddressPage /> }))
+    let field = field!(ReleaseAddress.address);
+    let page = view! {
+        <FormPage title=t!("recovery-release-former") lede=t!("recovery-release-text")>
+            <Card>
+                <PostForm action=ReleaseAddress::PATH class="stack">
+                    <TextField label=t!("recovery-former-address") field autocomplete="off" inputmode="email" autofocus=true />
+                    <div class="actions">
+                        <Submit label=t!("recovery-release") />
+                        <ButtonLink label=t!("remove-factor-back") href=Page::PROFILE.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </FormPage>
+    };
+    Ok(Reply::page(t!("recovery-release-former"), &["countdown.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/release-address", protocol = HtmlForm<Accounts>)]
@@ -29,22 +43,4 @@ async fn release_address(address: Text) -> UiResult {
 async fn summarize_release_address(_: SignedIn, form: ReleaseAddress) -> UiResult<ActionSummary> {
     let summary = ActionSummary::new(t!("step-up-action-release-address"));
     Ok(summary.detail(t!("recovery-former-address"), form.address.text()))
-}
-
-#[component]
-pub(super) fn ReleaseAddressPage() -> impl IntoView {
-    let field = field!(ReleaseAddress.address);
-    view! {
-        <FormPage title=t!("recovery-release-former") lede=t!("recovery-release-text")>
-            <Card>
-                <PostForm action=ReleaseAddress::PATH class="stack">
-                    <TextField label=t!("recovery-former-address") field autocomplete="off" inputmode="email" autofocus=true />
-                    <div class="actions">
-                        <Submit label=t!("recovery-release") />
-                        <ButtonLink label=t!("remove-factor-back") href=Page::PROFILE.path() kind=Kind::Quiet />
-                    </div>
-                </PostForm>
-            </Card>
-        </FormPage>
-    }
 }

@@ -88,7 +88,18 @@ async fn render(visitor: &Visitor, reports: &Reports, ticket: String, stage: Sta
         }
     };
 
-    let page = view! { <ReportPage stage ticket restore support=visitor.site.support.clone() /> };
+    let restore = restore.map(|requirement| restore_card(requirement, ticket.clone()));
+    let support = visitor.site.support.as_deref();
+    let content = match stage {
+        Stage::ChooseStart(earlier) => start_choices(&earlier, ticket),
+        // Do not offer to restore the address before the report. Restoring it first would leave in place any methods
+        // that the intruder added before changing the address.
+        Stage::Confirm(details, start) => confirmation(details, ticket, start),
+        Stage::Done(effects) => result(&effects, restore, support),
+        Stage::AlreadyReported => invalid_link(message!("report-used"), restore, support),
+        Stage::Expired => invalid_link(message!("report-expired"), None, support),
+    };
+    let page = view! { <CardPage>{content}</CardPage> };
     Ok(Reply::page(t!("report-heading"), &[link::SCRIPT], page))
 }
 
@@ -142,29 +153,6 @@ async fn restore_address(ticket: SecretText) -> UiResult {
         None => return Ok(Reply::done(Outcome::AddressRestored, Page::SIGN_IN)),
     }
     Ok(Reply::redirect(Page::SIGN_IN))
-}
-
-/// The page behind a "This wasn't me" link. If the link was sent to a former email address of the account, `restore`
-/// says what the owner needs in order to restore that address.
-#[component]
-pub(super) fn ReportPage(
-    stage: Stage,
-    ticket: String,
-    restore: Option<RestoreRequirement>,
-    support: Option<String>,
-) -> impl IntoView {
-    let restore = restore.map(|requirement| restore_card(requirement, ticket.clone()));
-    let support = support.as_deref();
-    let content = match stage {
-        Stage::ChooseStart(earlier) => start_choices(&earlier, ticket),
-        // Do not offer to restore the address before the report. Restoring it first would leave in place any methods
-        // that the intruder added before changing the address.
-        Stage::Confirm(details, start) => confirmation(details, ticket, start),
-        Stage::Done(effects) => result(&effects, restore, support),
-        Stage::AlreadyReported => invalid_link(message!("report-used"), restore, support),
-        Stage::Expired => invalid_link(message!("report-expired"), None, support),
-    };
-    view! { <CardPage>{content}</CardPage> }
 }
 
 fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {

@@ -32,7 +32,17 @@ async fn load_page(FactorOwner(visitor): FactorOwner, State(scope): State<FormSc
     let flash = me.flash(PAGE).await?;
     let next_attempt = service.identity.verifier.next_attempt(me.context.session.user, &KIND, me.site.now()).await?;
     let answer = answer_state(status.setting(), &flash, next_attempt, state.now);
-    Ok(Reply::page(t!("hotp-resync"), &["countdown.js"], view! { <ResyncPage answer back /> }))
+    let note = answer.note.clone();
+    let page = view! {
+        <CardPage>
+            <Emblem icon=IconName::Token />
+            <Heading title=t!("hotp-resync") lede=t!("hotp-resync-text") />
+            <Note note />
+            <ResyncFields action=ResyncToken::PATH answer autofocus=true kind=Kind::Filled />
+            <ButtonLink label=t!("add-factor-cancel") href=back.path() kind=Kind::Quiet />
+        </CardPage>
+    };
+    Ok(Reply::page(t!("hotp-resync"), &["countdown.js"], page))
 }
 
 #[server(prefix = "/forms", endpoint = "account/hotp/resync", protocol = HtmlForm<FormScope>)]
@@ -46,20 +56,6 @@ async fn resync_token(code: SecretText, next_code: SecretText) -> UiResult {
 
 fn answer_state(setting: Setting, flash: &FlashMessage, next_attempt: NextAttempt, now: Timestamp) -> AnswerState {
     AnswerState::new(flash.refusal(), next_attempt, now, &CodeWording::for_resync(setting.format()))
-}
-
-#[component]
-fn ResyncPage(answer: AnswerState, back: Page) -> impl IntoView {
-    let note = answer.note.clone();
-    view! {
-        <CardPage>
-            <Emblem icon=IconName::Token />
-            <Heading title=t!("hotp-resync") lede=t!("hotp-resync-text") />
-            <Note note />
-            <ResyncFields action=ResyncToken::PATH answer autofocus=true kind=Kind::Filled />
-            <ButtonLink label=t!("add-factor-cancel") href=back.path() kind=Kind::Quiet />
-        </CardPage>
-    }
 }
 
 /// The form for two consecutive codes, `code` and `next_code`.
