@@ -5,15 +5,14 @@ use postern_admin::{AdminError, AdminRefusal};
 use postern_applications::{HostProblem, IconImage, InvalidField, InvalidIcon};
 use postern_core::engine::InternalError;
 use postern_core::model::{GroupName, Refusal, Timestamp};
-use postern_core::rules::limits::MAX_APPS;
+use postern_core::rules::limits::{MAX_APPLICATIONS, MAX_APPS};
 use postern_identity::i18n::time::day_and_time;
 use postern_web::api::problem_kind::{BAD_SETTING, Kind, SECOND_FACTOR_NEEDED, TOO_MANY_REFUSALS};
 use postern_web::api::{Problem, ToProblem};
 use postern_web::ui::{FlashRefusal, UiError};
 use serde::{Deserialize, Serialize};
 
-use crate::api::problems;
-use crate::applications::MAX_APPLICATIONS;
+use crate::problems;
 
 pub type Result<T, E = ManagementError> = std::result::Result<T, E>;
 

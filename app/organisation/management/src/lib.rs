@@ -43,6 +43,7 @@ mod hardware_tokens;
 mod management;
 mod overview;
 mod people;
+mod problems;
 pub mod recipes;
 mod roles;
 

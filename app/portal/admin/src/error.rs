@@ -6,6 +6,7 @@ use derive_more::From;
 use postern_core::engine::{ProductRefusal, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
+use postern_core::rules::limits::MAX_GROUPS;
 use postern_identity::i18n::time::day_and_time;
 use postern_identity::import::{FileProblem, invalid, non_blank};
 use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING, Kind, STORE_UNAVAILABLE};
@@ -14,7 +15,6 @@ use postern_web::ui::FlashRefusal;
 use serde::{Deserialize, Serialize};
 
 use crate::field::Field;
-use crate::groups::MAX_GROUPS;
 use crate::import_report::{FileProblems, MAX_PROBLEMS, first_entries};
 use crate::problems;
 

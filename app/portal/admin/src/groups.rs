@@ -5,12 +5,11 @@ use std::sync::Arc;
 use postern_applications::Groups;
 use postern_core::engine::Transaction;
 use postern_core::model::{Group, GroupId, GroupName};
+use postern_core::rules::limits::MAX_GROUPS;
 use postern_identity::audit::Action;
 
 use crate::error::{AdminRefusal, Result};
 
-/// The maximum number of groups. Every instance keeps all of them in memory.
-pub const MAX_GROUPS: usize = 5_000;
 use crate::admin::Admin;
 
 /// The groups that an account will have once a pending transaction is committed.

@@ -85,6 +85,7 @@ async fn begin(State(keys): State<PasskeyService>, request: Parts) -> ApiResult<
     put,
     path = "/api/v1/passkeys/authentication",
     operation_id = "finishPasskeySignIn",
+    security(("session" = [])),
     tag = TAG.name,
     request_body(content = AuthenticationResponseJSON, description = "The credential that the browser returned."),
     responses(

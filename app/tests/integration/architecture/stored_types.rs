@@ -41,6 +41,7 @@ const MESSAGE_TYPES: &[&str] = &[
     "InvalidIcon",
     "KeyOutcome",
     "KeyResponseError",
+    "ManagementRefusal",
     "MfaApiRefusal",
     "NextAttempt",
     "Refusal",

@@ -3,9 +3,9 @@
 use postern_web::api::prelude::*;
 
 use super::AddressPath;
-use super::problems::{AddressRelease, TokenRoute};
 use crate::authorizer::Authorizer;
 use crate::management::Management;
+use crate::problems::{AddressRelease, TokenRoute};
 use postern_admin::Field;
 use postern_admin::parse;
 

@@ -3,9 +3,9 @@
 use postern_web::api::prelude::*;
 
 use super::AccountPath;
-use super::problems::{AccountUpdate, MembershipUpdate, TargetAccount, TokenAssignment, TokenRoute};
 use crate::authorizer::Authorizer;
 use crate::management::Management;
+use crate::problems::{AccountUpdate, MembershipUpdate, TargetAccount, TokenAssignment, TokenRoute};
 use postern_admin::AccountOperation;
 use postern_admin::ActionOutcome;
 use postern_admin::IssuedRecoveryLink;

@@ -5,16 +5,16 @@ use postern_applications::ApplicationFields;
 use postern_web::api::prelude::*;
 
 use super::NoParameters;
-use super::problems::{
-    ApplicationCreation, ApplicationLookup, ApplicationUpdate, SecretCreation, SecretRemoval, StoredApplication,
-    TokenRoute,
-};
 use crate::applications::ApplicationChange;
 use crate::applications::ApplicationCredentials;
 use crate::applications::ApplicationDetails;
 use crate::applications::ApplicationView;
 use crate::authorizer::Authorizer;
 use crate::management::Management;
+use crate::problems::{
+    ApplicationCreation, ApplicationLookup, ApplicationUpdate, SecretCreation, SecretRemoval, StoredApplication,
+    TokenRoute,
+};
 
 pub(super) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_applications, register_application)

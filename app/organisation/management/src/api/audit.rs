@@ -9,9 +9,9 @@ use postern_identity::audit::{AuditRecord, Verification};
 use postern_web::api::prelude::*;
 
 use super::Cursor;
-use super::problems::{NamedAccount, TokenRoute};
 use crate::authorizer::Authorizer;
 use crate::management::Management;
+use crate::problems::{NamedAccount, TokenRoute};
 use postern_admin::AuditQuery;
 use postern_admin::ExportFormat;
 

@@ -7,9 +7,9 @@ use postern_applications::AccessVerdict;
 use postern_web::api::prelude::*;
 
 use super::AccountPath;
-use super::problems::{NamedAccount, TokenRoute};
 use crate::authorizer::Authorizer;
 use crate::management::Management;
+use crate::problems::{NamedAccount, TokenRoute};
 use postern_admin::Diagnosis;
 use postern_admin::status_api::Process;
 

@@ -6,13 +6,13 @@ use postern_directory::{Failure, Report, Run};
 use postern_identity::import::non_blank;
 use postern_web::api::prelude::*;
 
-use super::problems::{DirectoryLookup, LinkRemoval, RunStart, TargetAccount, TokenRoute};
 use super::{AccountPath, NoParameters};
 use crate::authorizer::Authorizer;
 use crate::directory::DirectoryDetails;
 use crate::directory::DirectoryRequest;
 use crate::directory::RunResult;
 use crate::management::Management;
+use crate::problems::{DirectoryLookup, LinkRemoval, RunStart, TargetAccount, TokenRoute};
 use postern_admin::Field;
 use postern_admin::api::PREFIX;
 use postern_admin::{AdminRefusal, parse};

@@ -4,11 +4,11 @@ use axum::extract::Query;
 use postern_web::api::prelude::*;
 
 use super::NoParameters;
-use super::problems::{GroupCreation, GroupDeletion, GroupUpdate, TokenRoute};
 use crate::authorizer::Authorizer;
 use crate::groups::GroupFields;
 use crate::groups::GroupView;
 use crate::management::Management;
+use crate::problems::{GroupCreation, GroupDeletion, GroupUpdate, TokenRoute};
 use postern_admin::Field;
 use postern_admin::parse;
 

@@ -6,11 +6,11 @@ use postern_core::model::Secret;
 use postern_web::api::prelude::*;
 
 use super::Cursor;
-use super::problems::{TokenLookup, TokenRoute};
 use crate::authorizer::Authorizer;
 use crate::hardware_tokens::HardwareTokenView;
 use crate::hardware_tokens::TokenImportReport;
 use crate::management::Management;
+use crate::problems::{TokenLookup, TokenRoute};
 
 pub(super) fn routes() -> ApiRouter<Authorizer> {
     routes!(list_tokens).merge_with_large_bodies(routes!(import_tokens)).merge(routes!(unassign_token))

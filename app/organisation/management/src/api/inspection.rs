@@ -3,10 +3,10 @@
 use axum::extract::Query;
 use postern_web::api::prelude::*;
 
-use super::problems::{NamedAccount, TokenRoute};
 use super::{AccountPath, Cursor};
 use crate::authorizer::Authorizer;
 use crate::management::Management;
+use crate::problems::{NamedAccount, TokenRoute};
 use postern_admin::AccountPage;
 use postern_admin::AccountQuery;
 use postern_admin::AccountView;

@@ -5,10 +5,10 @@ use postern_core::engine::Paged;
 use postern_core::model::Language;
 use postern_web::api::prelude::*;
 
-use super::problems::{InvitationRevocation, InvitationSending, TokenRoute};
 use super::{AddressPath, Cursor};
 use crate::authorizer::Authorizer;
 use crate::management::Management;
+use crate::problems::{InvitationRevocation, InvitationSending, TokenRoute};
 use postern_admin::Field;
 use postern_admin::Invitation;
 use postern_admin::InvitationReport;

@@ -10,10 +10,10 @@ mod groups;
 mod hardware_tokens;
 mod inspection;
 mod invitations;
-pub(crate) mod problems;
 
 use std::sync::Arc;
 
+use crate::problems;
 use postern_admin::api::{PREFIX, describe_authentication};
 use postern_admin::status_api::Process;
 use postern_web::api::prelude::*;

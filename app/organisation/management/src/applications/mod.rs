@@ -15,7 +15,7 @@ pub use profile::{
     AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PortalAddress, RadiusServer,
 };
 pub use reviewed_change::{ChangeReport, LevelStart, ReviewedChange};
-pub use service::{ApplicationService, MAX_APPLICATIONS};
+pub use service::ApplicationService;
 pub use views::{
     AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
     ConnectionKind, Impact, RefusalView,

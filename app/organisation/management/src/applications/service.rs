@@ -12,6 +12,7 @@ use postern_applications::{
 use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageApplications, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
+use postern_core::rules::limits::MAX_APPLICATIONS;
 use postern_identity::audit::{Action, AuditEvent, AuditValue, detail};
 use postern_sso::oidc::{Claims, Provider};
 use serde_json::json;
@@ -26,9 +27,6 @@ use postern_admin::Admin;
 use postern_admin::AdminRefusal;
 use postern_admin::Field;
 use postern_admin::digest::plan_digest;
-
-/// The maximum number of applications in the store. Every instance keeps all of them in memory.
-pub const MAX_APPLICATIONS: usize = 1_000;
 
 /// Registers, changes and shows applications.
 #[derive(Clone)]

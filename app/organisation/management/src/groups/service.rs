@@ -8,6 +8,7 @@ use postern_applications::rules::{Requirement, Rule};
 use postern_applications::{Application, Catalog, Groups, Source};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Group, GroupId, GroupName};
+use postern_core::rules::limits::MAX_GROUPS;
 use postern_directory::DirectorySync;
 use postern_identity::audit::{Action, detail};
 
@@ -16,7 +17,6 @@ use crate::management::Management;
 use postern_admin::Admin;
 use postern_admin::AdminRefusal;
 use postern_admin::Field;
-use postern_admin::groups::MAX_GROUPS;
 
 /// Manages groups and their members.
 #[derive(Clone)]

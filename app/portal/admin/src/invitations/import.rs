@@ -7,6 +7,7 @@ use std::sync::Arc;
 use postern_applications::Groups;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{EmailAddress, GroupName, Language, Refusal, Timestamp, UserName};
+use postern_core::rules::limits::MAX_GROUPS;
 use postern_identity::accounts::user_names;
 use postern_identity::admission::Invitee;
 use postern_identity::import::FileProblem;
@@ -17,7 +18,6 @@ use super::service::{EarlierGroups, InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::digest::plan_digest;
 use crate::error::{AdminError, AdminRefusal, Interruption, Result};
-use crate::groups::MAX_GROUPS;
 
 /// The invitations that an import will send, after its file or pasted list has been validated.
 struct ImportPlan {

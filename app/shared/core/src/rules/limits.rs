@@ -6,6 +6,12 @@ use std::time::Duration;
 use super::throttle::Policy;
 use crate::model::{PendingInvitation, Timestamp};
 
+/// The maximum number of applications in the store. Every instance keeps all of them in memory.
+pub const MAX_APPLICATIONS: usize = 1_000;
+
+/// The maximum number of groups. Every instance keeps all of them in memory.
+pub const MAX_GROUPS: usize = 5_000;
+
 /// A session's time of last use is updated at most this often, so that not every request causes a write.
 pub const LAST_SEEN_PRECISION: Duration = Duration::from_mins(1);
 
