@@ -282,6 +282,9 @@ function start() {
     const field = /** @type {HTMLInputElement} */ (form.elements.namedItem("answer"));
     field.value = JSON.stringify(serialize(credential));
     isWaitingForPortal = true;
+    // The sign-in page has one box for both of its forms.
+    const stay = /** @type {HTMLInputElement | null} */ (form.elements.namedItem("stay"));
+    if (stay) stay.value = document.querySelector("[name=stay]:checked") ? "yes" : "";
     form.submit();
   }
 

@@ -142,7 +142,6 @@ export const accountScenarios: Record<string, Scenario> = {
     await account.signOut();
     await checkpoint("sign-in-remembered");
     await visitor.signInByEmail();
-    await checkpoint("sign-in-trust");
     await signIn.second.typeOnly(app.next());
     await checkpoint("passkey-offer");
     await page.evaluate(

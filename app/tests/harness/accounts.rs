@@ -168,6 +168,13 @@ impl Visitor {
         next
     }
 
+    /// Returns this browser with the box "Stay signed in" ticked.
+    pub fn staying(&self) -> Self {
+        let mut browser = self.clone();
+        browser.context = self.context.staying(true);
+        browser
+    }
+
     pub async fn accept_invitation(&self, token: &str) -> Result<CompletedSignIn> {
         self.app.portal.sign_in.accept_invitation(&self.context, token).await
     }
@@ -232,7 +239,7 @@ impl Visitor {
     }
 
     pub async fn submit_factor(&self, answer: &FactorAnswer) -> Result<CompletedSignIn> {
-        self.app.portal.sign_in.verify_second_factor(&self.context, answer, false).await
+        self.app.portal.sign_in.verify_second_factor(&self.context, answer).await
     }
 
     /// Redeems a temporary access code. If the recovery asks the user to review their factors, keeps all that are

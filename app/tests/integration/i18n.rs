@@ -209,7 +209,7 @@ fn english_messages_use_no_replaced_words() {
         ("unapproved", "waiting for approval"),
         ("approved key", "passkey"),
         ("confirmed key", "console passkey"),
-        ("known browser", "trusted browser"),
+        ("trusted browser", "stay signed in"),
         ("api token", "admin token"),
         ("operator", "administrator or help desk"),
     ];

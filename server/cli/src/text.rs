@@ -427,9 +427,10 @@ fn method_name(kind: &str) -> &str {
 }
 
 fn device(device: &DeviceView) -> String {
-    let DeviceView { id, kind, browser, network, last_used_at, applications } = device;
+    let DeviceView { id, kind, browser, network, last_used_at, stays_signed_in_until, applications } = device;
+    let stays = stays_signed_in_until.map(|until| format!(", stays signed in until {until}")).unwrap_or_default();
     let applications = list(applications);
-    let summary = sanitize(&format!("{kind}: {browser}, {network}, last used {last_used_at}"));
+    let summary = sanitize(&format!("{kind}: {browser}, {network}, last used {last_used_at}{stays}"));
     format!("  {summary}\n    id {id}, applications: {}", sanitize(&applications))
 }
 

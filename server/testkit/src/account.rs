@@ -169,6 +169,13 @@ impl Owner {
         browser
     }
 
+    /// Signs in with a new browser, and ticks "Stay signed in".
+    pub async fn sign_in_and_stay(&self, app: &TestApp, address: &str) -> Browser {
+        let mut browser = pending_sign_in_that_stays(app, address).await;
+        assert!(completes_sign_in(&browser.post_form(forms::TOTP, &[("code", &self.next_code(app))]).await));
+        browser
+    }
+
     /// Verifies a TOTP code, so that the session needs no step-up.
     pub async fn refresh(&mut self, app: &TestApp) {
         let code = self.next_code(app);
@@ -181,6 +188,17 @@ impl Owner {
 pub async fn pending_sign_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();
     pass_email_step(app, &mut browser, address).await.page(200, "Confirm with a second method");
+    browser
+}
+
+/// Like [`pending_sign_in`], with "Stay signed in" ticked.
+pub async fn pending_sign_in_that_stays(app: &TestApp, address: &str) -> Browser {
+    let mut browser = app.browser();
+    let before = codes_sent_to(app, address).len();
+    let page = browser.open("/sign-in").await;
+    let page = browser.submit(&page, forms::SEND, &[("address", address), ("stay", "yes")]).await;
+    let code = wait_for_code(app, address, before).await;
+    browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
     browser
 }
 

@@ -31,7 +31,6 @@ const INVARIANTS: [(&str, Check); 12] = [
 /// work from a stale page.
 const REPEATABLE_FORMS: &[&str] = &[
     "/forms/account/address/another",
-    "/forms/account/distrust",
     "/forms/account/export",
     "/forms/account/hotp/begin",
     "/forms/account/keep/another",

@@ -167,7 +167,7 @@ fn accounts(settings: &Settings) -> Vec<Row> {
 
 fn sign_in(settings: &Settings) -> Vec<Row> {
     let timeouts = settings.session_timeouts;
-    let trust = settings.trust_browser_for.map_or_else(|| t!("console-settings-features", "off"), time::period);
+    let stay = timeouts.stay.map_or_else(|| t!("console-settings-features", "off"), time::period);
     vec![
         (
             "require_second_factor",
@@ -176,7 +176,7 @@ fn sign_in(settings: &Settings) -> Vec<Row> {
         ),
         ("session.idle_timeout", t!("console-settings-sign-in", "idle"), time::period(timeouts.idle)),
         ("session.max_lifetime", t!("console-settings-sign-in", "lifetime"), time::period(timeouts.max_lifetime)),
-        ("session.trust_browser_for", t!("console-settings-sign-in", "trust"), trust),
+        ("session.trust_browser_for", t!("console-settings-sign-in", "stay"), stay),
     ]
 }
 

@@ -1,17 +1,16 @@
 //! Signs a visitor in as an employee of the sample company, by entering the employee's codes on the visitor's behalf.
 //!
-//! Each browser gets its own copy of the employee. If visitors shared an account, they would use up each other's codes
-//! and trusted browsers, and one visitor's change to the employee's groups would lock the others out.
+//! Each browser gets its own copy of the employee. If visitors shared an account, they would use up each other's codes,
+//! and one visitor's change to the employee's groups would lock the others out.
 //!
-//! The visitor ends up in a trusted browser, with only an email code in the session. That is enough for most
-//! applications. It never counts as a recently verified second factor, so an application that needs one, or needs level
-//! 3, asks for a step-up.
+//! The visitor gets a remembered session, as if the employee had stayed signed in. That is enough for most applications,
+//! but one that needs a recent verification or level 3 asks for a step-up.
 
 use std::sync::Arc;
 
 use postern_core::engine;
 use postern_core::factor::hotp;
-use postern_core::model::{Browser, EmailAddress, FactorId, Refusal, SessionContext, User, UserId};
+use postern_core::model::{EmailAddress, FactorId, Refusal, SessionContext, User, UserId};
 use postern_identity::accounts::{self, address_of};
 use postern_identity::sessions::CompletedSignIn;
 
@@ -73,37 +72,21 @@ impl SampleCompany {
         );
 
         let signed_in = async {
-            let browser = self.trusted_browser(&simulation, context, employee).await?;
-            let context = SessionContext { browser, ..context.clone() };
+            let context = context.staying(false);
             let code = simulation.request_code(&context, &employee.address).await?;
-            let signed_in = simulation.sign_in_with_codes(&context, &code, false).await?;
+            let signed_in = simulation.sign_in_with_codes(&context, &code).await?;
             let context = SessionContext { session: signed_in.session.clone(), ..context };
             simulation.use_cases.accounts.set_language(&context.require_account()?, context.browser.language).await?;
+            let remembered = simulation.use_cases.identity.editor.update(&context, |user, _| {
+                let own = user.sessions.iter_mut().filter(|session| session.handle == context.session.handle);
+                own.flat_map(|session| &mut session.proofs).for_each(|proof| proof.is_remembered = true);
+                Ok(())
+            });
+            remembered.await?;
             Ok::<_, engine::UseCaseError>(signed_in)
         };
 
         Box::pin(signed_in).await.map_err(|error| error.map_refusal(to_company_refusal))
-    }
-
-    /// Makes sure that the employee's account trusts the visitor's browser, and returns the browser. If it is not
-    /// trusted yet, signs in once with the employee's hardware token.
-    async fn trusted_browser(
-        &self,
-        simulation: &Simulation,
-        context: &SessionContext,
-        employee: &Employee,
-    ) -> engine::Result<Browser> {
-        let browser = context.browser.clone();
-        let user = self.load_user(employee.id).await?;
-        let trusted = simulation.use_cases.identity.sessions.trusted_browsers(&user, self.backend.now());
-        let is_trusted = trusted.iter().any(|trusted| browser.devices.contains(&trusted.device));
-        if is_trusted || self.backend.settings.trust_browser_for.is_none() {
-            return Ok(browser);
-        }
-        let earlier = SessionContext::new(simulation.new_session(), context.network, browser.clone());
-        let code = simulation.request_code(&earlier, &employee.address).await?;
-        let CompletedSignIn { devices, accounts, .. } = simulation.sign_in_with_codes(&earlier, &code, true).await?;
-        Ok(Browser { devices, accounts, ..browser })
     }
 
     /// Loads an account's record. Returns an empty record if the account was deleted.

@@ -178,7 +178,7 @@ impl History {
             upkeep.record_failures().await?;
             self.clock.advance(STEP);
         }
-        Ok(self.simulation.sign_in_with_codes(context, &code, false).await?)
+        Ok(self.simulation.sign_in_with_codes(context, &code).await?)
     }
 
     async fn enrol(&mut self, context: &SessionContext, address: &EmailAddress) -> Result<()> {

@@ -142,12 +142,7 @@ impl Simulation {
     }
 
     /// Signs in with an email code and, if the portal asks for it, with the account's token or app.
-    pub async fn sign_in_with_codes(
-        &self,
-        context: &SessionContext,
-        email_code: &Code,
-        trusts_browser: bool,
-    ) -> Result<CompletedSignIn> {
+    pub async fn sign_in_with_codes(&self, context: &SessionContext, email_code: &Code) -> Result<CompletedSignIn> {
         let UseCases { sign_in, identity, .. } = &self.use_cases;
         let session = match sign_in.verify_email_code(context, email_code).await? {
             SignInOutcome::SignedIn(signed_in) => return Ok(signed_in),
@@ -157,7 +152,7 @@ impl Simulation {
         let (user, _) = identity.sessions.account_of_pending_sign_in(&context).await?;
         let factor = code_generator(&user).ok_or(Refusal::NotEnrolled)?;
         let answer = FactorAnswer::new(factor.kind.clone(), self.current_code(factor)?.digits());
-        sign_in.verify_second_factor(&context, &answer, trusts_browser).await
+        sign_in.verify_second_factor(&context, &answer).await
     }
 
     /// Returns the code that an app or a token shows now.

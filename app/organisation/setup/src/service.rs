@@ -194,7 +194,7 @@ impl Setup {
         new: NewAdministrator,
     ) -> Result<CompletedSignIn> {
         let now = self.identity.now();
-        let signed_in_context = self.identity.sessions.account_context(context, new.id, now);
+        let signed_in_context = self.identity.sessions.account_context(&context.staying(false), new.id, now);
         let device = self.identity.sessions.new_device(new.id, &User::default(), &context.browser).await?;
         let outcome = self.commit(&signed_in_context, device, &new).await;
         log_result(&signed_in_context, &passkey::KIND, AuthEvent::Enrolled, outcome)?;

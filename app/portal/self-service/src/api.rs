@@ -32,7 +32,7 @@ struct SessionResponse {
     #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]
     expires_at: Rfc3339,
     /// How strongly the session is authenticated: 0 with no factor, 1 with an email code, 2 with an email code plus a
-    /// one-time code or a trusted browser, and 3 with a passkey.
+    /// one-time code, and 3 with a passkey. A session that stays signed in falls back to 2 after the ordinary timeouts.
     #[schema(minimum = 0, maximum = 3, example = 2)]
     level: u8,
     /// All confirmed factors, oldest first.

@@ -200,7 +200,7 @@ impl Reports {
             let expires_at = session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 PendingSignIn { user: id, address, proved_at: now, epoch, expires_at, restores: Some(former.id) };
-            return Ok(Some(Session { pending: Some(pending), ..session }));
+            return Ok(Some(Session { pending: Some(pending), stays: false, ..session }));
         }
 
         let owner = self.identity.sessions.account_context(context, id, now);

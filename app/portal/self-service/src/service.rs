@@ -10,7 +10,7 @@ use postern_core::factor::email_code::{KIND as EMAIL, LEVEL, Purpose};
 use postern_core::factor::passkey;
 use postern_core::model::{
     AccountContext, AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal,
-    SessionContext, SessionHandle, Timestamp, TrustedBrowser, User, UserId,
+    SessionContext, Timestamp, User, UserId,
 };
 use postern_identity::Device;
 use postern_identity::Grants;
@@ -88,8 +88,8 @@ impl Accounts {
         Ok(self.grants.devices(state.session.user, state.user()).await?)
     }
 
-    /// Signs out another device: ends its session and its OpenID Connect grants, and stops trusting its browser. Does
-    /// nothing if that device is not signed in.
+    /// Signs out another device: ends its session and its OpenID Connect grants. Does nothing if that device is not
+    /// signed in.
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
@@ -103,7 +103,7 @@ impl Accounts {
                     return Ok(());
                 }
                 assurance::count_sign_out(user, context.session.handle, Some(device))?;
-                assurance::revoke_device(user, device);
+                user.sign_out_device(device);
                 effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
             })
             .await
@@ -215,7 +215,6 @@ impl Accounts {
 
                 effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
                 if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
-                    account.trusted_browsers.clear();
                     account.end_sign_ins();
                     account.remember_address(previous, level, time);
                 }
@@ -324,36 +323,6 @@ impl Accounts {
         let is_confirmed =
             confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
         if is_confirmed { Ok(()) } else { Err(Refusal::NotConfirmed.into()) }
-    }
-
-    /// Returns the trusted browsers of the account, the oldest first.
-    pub fn trusted_browsers<'s>(&self, state: &'s SessionState) -> Vec<&'s TrustedBrowser> {
-        self.identity.sessions.trusted_browsers(state.user(), state.now)
-    }
-
-    /// Stops trusting one browser, or all browsers if `session` is `None`. A trusted browser is identified by the
-    /// handle of the session in which it became trusted. No session is ended.
-    ///
-    /// # Errors
-    /// [`Refusal::NoSession`] if the session has ended.
-    pub async fn revoke_browser_trust(&self, context: &AccountContext, session: Option<SessionHandle>) -> Result<()> {
-        self.identity
-            .editor
-            .update(context, |user, effects| {
-                if let Some(account) = &mut user.account {
-                    let before = account.trusted_browsers.clone();
-                    match session {
-                        Some(session) => account.trusted_browsers.remove(session),
-                        None => account.trusted_browsers.clear(),
-                    }
-                    if account.trusted_browsers != before {
-                        effects.audit.push(effects.session_event(Action::TrustRevoked, user, context));
-                    }
-                }
-
-                Ok(())
-            })
-            .await
     }
 
     /// Makes a suspended factor usable again, and returns its name.

@@ -107,7 +107,7 @@ async fn finish(
         return Err(already_signed_in());
     }
 
-    let (id, signed_in) = keys.sign_in_with_passkey(&context, &assertion, cookie.as_ref()).await?;
+    let (id, signed_in) = keys.sign_in_with_passkey(&context.staying(false), &assertion, cookie.as_ref()).await?;
     control.sign_in(signed_in).await?;
     Ok(Json(Verified { status: true, id: id.to_string() }))
 }

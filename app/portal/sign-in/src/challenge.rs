@@ -34,8 +34,6 @@ pub struct Challenge<'a> {
     /// The factor kind selected in the query string.
     pub requested: Option<String>,
     pub flash: &'a FlashMessage,
-    /// For how many days the user can choose to trust this browser. `None` hides that checkbox.
-    pub trust_days: Option<u64>,
     pub factors: FactorCatalog,
     pub origin: String,
     pub support: Option<&'a str>,
@@ -51,7 +49,6 @@ impl<'a> Challenge<'a> {
             choices,
             requested: query(FACTOR_PARAM),
             flash,
-            trust_days: None,
             factors: catalog(),
             origin: site.origin(),
             support: site.support.as_deref(),
@@ -158,7 +155,6 @@ impl<'a> Challenge<'a> {
             origin: &self.origin,
             has_alternatives,
             is_sign_in: self.flow.page == Page::SIGN_IN,
-            trust_days: self.trust_days,
         });
         if self.is_first_factor(choice) {
             return Some((banner, form).into_any());

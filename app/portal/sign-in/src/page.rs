@@ -31,6 +31,9 @@ const PAGE: Page = Page::SIGN_IN;
 /// The flash message field for the credential ID of a removed passkey that the user has tried to sign in with.
 pub(super) const REMOVED_PASSKEY: &str = "removed-passkey";
 
+/// The id of the form that asks for the email address.
+const ADDRESS_FORM: &str = "by-email";
+
 pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: PASSKEY_OPTIONS };
 
 pub fn routes(sign_in: &SignIn, factors: &FactorCatalog) -> Router<SignIn> {
@@ -98,12 +101,11 @@ async fn load_later_step(visitor: &Visitor, sign_in: &SignIn, flash: &FlashMessa
             return Ok(Some(review_step(review, flash, visitor.site.now())));
         }
 
-        let mut challenge = Challenge::new(visitor, FLOW, &pending.choices, flash);
+        let challenge = Challenge::new(visitor, FLOW, &pending.choices, flash);
         if access_code::is_selected(&pending, &challenge) {
             return Ok(Some(access_code_step(&pending.address.to_string(), pending.needs_recovery, &challenge)));
         }
 
-        challenge.trust_days = sign_in.browser_trust_days();
         return Ok(Some(second_factor_step(&pending.address.to_string(), &challenge)));
     }
     let address = field!(SendCode.address).submitted();
@@ -135,7 +137,7 @@ async fn remembered_address(visitor: &Visitor, sign_in: &SignIn) -> Result<Optio
 /// Emails a sign-in code to `address`, cancelling any pending sign-in. Sends nothing if the user has already signed in
 /// from another tab.
 #[server(prefix = "/forms", endpoint = "sign-in/send", protocol = HtmlForm<SignIn>)]
-async fn send_code(address: Text) -> UiResult {
+async fn send_code(address: Text, stay: Text) -> UiResult {
     let visitor: Visitor = extract().await?;
     let sign_in = SendCode::state();
 
@@ -150,7 +152,7 @@ async fn send_code(address: Text) -> UiResult {
         visitor.control.update(&context.session).await?;
     }
 
-    let receipt = request_code(&visitor, &sign_in, &context, Some(address)).await?;
+    let receipt = request_code(&visitor, &sign_in, &context.staying(stay.is_checked()), Some(address)).await?;
     Ok(code_requested(&receipt))
 }
 
@@ -223,10 +225,10 @@ async fn verify_code(code: SecretText) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/{kind}", protocol = HtmlForm<ChallengeTarget>)]
-async fn verify_factor(code: SecretText, answer: SecretText, trust: Text) -> UiResult {
+async fn verify_factor(code: SecretText, answer: SecretText) -> UiResult {
     let visitor: Visitor = extract().await?;
     let ChallengeTarget { kind, sign_in, .. } = VerifyFactor::state();
-    answer_sign_in(&visitor, &sign_in, &read_challenge_response(&kind, &code, &answer)?, trust.is_checked()).await
+    answer_sign_in(&visitor, &sign_in, &read_challenge_response(&kind, &code, &answer)?).await
 }
 
 /// Completes the pending sign-in with the second factor in `answer`, and returns the redirect to the next page. For use
@@ -234,13 +236,8 @@ async fn verify_factor(code: SecretText, answer: SecretText, trust: Text) -> UiR
 ///
 /// # Errors
 /// Fails like [`SignIn::verify_second_factor`].
-pub async fn answer_sign_in(
-    visitor: &Visitor,
-    sign_in: &SignIn,
-    answer: &FactorAnswer,
-    trusts_browser: bool,
-) -> UiResult {
-    let signed_in = sign_in.verify_second_factor(&visitor.context, answer, trusts_browser).await?;
+pub async fn answer_sign_in(visitor: &Visitor, sign_in: &SignIn, answer: &FactorAnswer) -> UiResult {
+    let signed_in = sign_in.verify_second_factor(&visitor.context, answer).await?;
     let outcome = match &visitor.context.session.pending {
         Some(pending) if pending.restores.is_some() => Some(Outcome::AddressRestored),
         _ => (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed),
@@ -249,7 +246,7 @@ pub async fn answer_sign_in(
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/passkey", protocol = HtmlForm<SignIn>)]
-async fn verify_passkey(answer: SecretText) -> UiResult {
+async fn verify_passkey(answer: SecretText, stay: Text) -> UiResult {
     let visitor: Visitor = extract().await?;
     let sign_in = VerifyPasskey::state();
     let keys = PasskeyService::new(&sign_in.identity);
@@ -260,7 +257,7 @@ async fn verify_passkey(answer: SecretText) -> UiResult {
     let answer = AuthenticationResponse::parse(answer.text()).map_err(Refusal::BadAssertion)?;
     let cookie = with_context(|parts: &Parts| keys.ceremony_cookie(&parts.headers, &answer)).flatten();
 
-    match keys.sign_in_with_passkey(&visitor.context, &answer, cookie.as_ref()).await {
+    match keys.sign_in_with_passkey(&visitor.context.staying(stay.is_checked()), &answer, cookie.as_ref()).await {
         Ok((_, signed_in)) => complete_sign_in(&visitor, None, signed_in).await,
         // Errors are normally saved in the session and shown after a redirect. This browser has no stored session, so
         // render the error directly.
@@ -343,15 +340,17 @@ impl FirstStep {
         };
         let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
         let save = has_factors.then(save_first);
+        let checked = field!(VerifyPasskey.stay).is_checked("yes", false);
 
         view! {
             <CardPage class="sign-in">
                 {heading}
                 {passkey.note}
                 {save}
+                <StaySignedIn field=field!(SendCode.stay) form=ADDRESS_FORM checked />
                 {passkey.form}
                 <p class="or">{t!("sign-in-or")}</p>
-                <PostForm action=SendCode::PATH>
+                <PostForm id=ADDRESS_FORM action=SendCode::PATH>
                     <TextField
                         label=t!("email-code-address")
                         field

@@ -200,8 +200,7 @@ impl SignIn {
         }
 
         let link = self.presented_recovery_link(context, found.id, &found.user).await?;
-        let needs_second_factor =
-            assurance::requires_second_factor(&found.user) && !self.trusts_browser(&found.user, context, now);
+        let needs_second_factor = assurance::requires_second_factor(&found.user);
         let has_further_step = match link {
             Some(_) => found.user.factors.iter().any(assurance::is_reviewable),
             None => needs_second_factor || self.expects_access_code(context, &found, now).await?,
@@ -271,18 +270,16 @@ impl SignIn {
         };
 
         let is_recovery = review.is_some();
-        let is_trusted_browser = assurance::requires_second_factor(user) && !is_recovery;
         let link = user.account.as_ref().and_then(|account| account.recovery_link).filter(|_| is_recovery);
         let recovery_issuer = link.and_then(|link| link.issuer).map(Box::new);
-        let origin =
-            Some(SessionOrigin { is_trusted_browser, is_recovery, recovery_issuer, ..session_origin(context, device) });
+        let origin = Some(SessionOrigin { is_recovery, recovery_issuer, ..session_origin(context, device) });
         let entry = SessionEntry { origin, ..session_entry(context, device, user.find_by_kind(&EMAIL), tx.now)? };
         let epoch = user.sign_in_epoch().filter(|_| is_recovery).unwrap_or(attempt.epoch);
         let new_session = NewAccountSession::new(entry, epoch, attempt.device);
 
         // A concurrent request may have added a second factor or changed the email address. So check again, inside the
         // transaction, that the user may sign in by email alone.
-        let may_sign_in = !is_trusted_browser || self.trusts_browser(user, context, tx.now);
+        let may_sign_in = is_recovery || !assurance::requires_second_factor(user);
         if !may_sign_in || !has_address(user, attempt.address)? || !new_session.is_valid(user) {
             return Err(Refusal::NoSignIn.into());
         }
@@ -318,7 +315,7 @@ impl SignIn {
         } else if let Some(recovery) = recovery {
             effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed(recovery))?;
         } else if is_new_browser {
-            effects.record(user, context, &EMAIL, &AccountChange::SignedIn)?;
+            effects.record(user, context, &EMAIL, &AccountChange::new_browser(context))?;
         } else {
             effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
         }
@@ -390,8 +387,7 @@ impl SignIn {
         Ok(Some(PendingSignInState { address, expires_at, choices, needs_recovery, has_access_code, review }))
     }
 
-    /// Verifies the second factor and completes the pending sign-in. If `trusts_browser` is set, also marks the browser
-    /// as trusted. All changes to the account are written atomically.
+    /// Verifies the second factor and completes the pending sign-in. All changes to the account are written atomically.
     ///
     /// # Errors
     ///
@@ -400,7 +396,6 @@ impl SignIn {
         &self,
         context: &SessionContext,
         answer: &FactorAnswer,
-        trusts_browser: bool,
     ) -> Result<CompletedSignIn> {
         let now = self.identity.now();
         let (pending, user) = self.identity.sessions.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
@@ -414,7 +409,6 @@ impl SignIn {
         // their lost device first.
         let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&user);
         let new_session = NewAccountSession {
-            trusts_browser,
             offers_passkey,
             restored_address: restores,
             ..NewAccountSession::new(entry, pending.epoch, device)
@@ -509,12 +503,6 @@ impl SignIn {
         Ok(Some(Choice { kind, is_token, name, digits, delivery, next_attempt: next }))
     }
 
-    /// Returns whether the request comes from one of the account's trusted browsers.
-    fn trusts_browser(&self, user: &User, context: &SessionContext, now: Timestamp) -> bool {
-        let trusted = self.identity.sessions.trusted_browsers(user, now);
-        trusted.iter().any(|browser| context.browser.devices.contains(&browser.device))
-    }
-
     /// Returns whether this browser has signed in before to the account with the email `address`. Actions such as "End
     /// other sessions" make the account forget earlier browsers.
     pub(super) async fn knows_browser(
@@ -524,11 +512,6 @@ impl SignIn {
     ) -> Result<bool, InternalError> {
         let found = self.identity.repository.find_for_browser(address, &context.browser, self.identity.now()).await?;
         Ok(found.is_some_and(|found| found.known_browser(&context.browser).is_some()))
-    }
-
-    /// Returns for how many days a trusted browser may skip the second factor, or `None` if the feature is disabled.
-    pub(super) fn browser_trust_days(&self) -> Option<u64> {
-        self.identity.backend.settings.trust_browser_for.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
     }
 
     /// Returns whether anybody can create an account by signing in.

@@ -158,7 +158,7 @@ pub async fn end_withdrawn_enrolment(
     if let Some((device, issuer)) = recovery
         && is_withdrawn(tx, Some(issuer)).await?
     {
-        assurance::revoke_device(user, device);
+        user.sign_out_device(device);
         effects.audit.push(event(Action::SessionsEnded, "recovery link withdrawn").about(*id, user));
         has_changed = true;
     }

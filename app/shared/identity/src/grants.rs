@@ -65,6 +65,8 @@ pub struct Device {
     pub network: String,
     /// When the session or a grant of the device was last used.
     pub last_used_at: Timestamp,
+    /// When the browser's session ends, if its owner chose to stay signed in.
+    pub stays_until: Option<Timestamp>,
     /// The sorted names of the applications that the device is signed in to.
     pub applications: Vec<String>,
 }
@@ -87,6 +89,7 @@ impl Device {
             browser: origin.browser.clone(),
             network: origin.network.clone(),
             last_used_at: origin.seen_at,
+            stays_until: backend.settings.session_timeouts.stays_until(origin),
             applications: applications(origin),
         };
         live.map(device).collect()
@@ -107,6 +110,9 @@ pub struct DeviceView {
     /// When the device was last used.
     #[schema(value_type = String)]
     pub last_used_at: Rfc3339,
+    /// When the browser's session ends. Null unless its owner chose to stay signed in.
+    #[schema(value_type = Option<String>)]
+    pub stays_signed_in_until: Option<Rfc3339>,
     /// The sorted names of the applications that the device is signed in to.
     pub applications: Vec<String>,
 }
@@ -119,6 +125,7 @@ impl From<Device> for DeviceView {
             browser: device.browser.to_string(),
             network: device.network,
             last_used_at: device.last_used_at.rfc3339(),
+            stays_signed_in_until: device.stays_until.map(Timestamp::rfc3339),
             applications: device.applications,
         }
     }

@@ -141,19 +141,16 @@ async fn recovery_codes_are_a_way_in_until_the_last_is_used() {
 }
 
 #[tokio::test]
-async fn factor_in_back_off_leaves_only_the_trusted_browser() {
+async fn factor_in_back_off_leaves_no_way_to_sign_in() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     app.advance(MINUTE);
-    let pending = app.visitor().await.begin_sign_in(ADA).await;
-    let answer = crate::harness::accounts::totp(&phone.code(app.now()));
-    app.portal.sign_in.verify_second_factor(&pending.context, &answer, true).await.done();
     for _ in 0..5 {
         ada.fail_totp(&phone).await;
     }
 
     let waits = Reason::FactorWaits { factor: "totp".to_owned(), until: (app.now() + MINUTE / 2).rfc3339() };
-    assert_eq!(diagnose(&app, ADA).await, (vec![SignInMethod::TrustedBrowser], vec![waits]));
+    assert_eq!(diagnose(&app, ADA).await, (vec![], vec![waits]));
 }
 
 #[tokio::test]

@@ -33,23 +33,18 @@ async fn disabling_ends_all_access_on_every_instance_and_enabling_revives_none()
 }
 
 #[tokio::test]
-async fn disabling_ends_a_pending_sign_in_and_the_trust_in_browsers() {
+async fn disabling_ends_a_pending_sign_in_and_a_session_that_stays() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     app.advance(MINUTE);
-    let pending = app.visitor().await.begin_sign_in(ADA).await;
-    let signed_in =
-        app.portal.sign_in.verify_second_factor(&pending.context, &totp(&phone.code(app.now())), true).await;
-    let trusted = pending.with_session(signed_in.done());
+    let staying = app.visitor().await.staying().sign_in_with_totp(&phone).await;
     app.advance(MINUTE);
     let pending = app.visitor().await.begin_sign_in(ADA).await;
     app.portal.admin.accounts().disable(&ADA).await.done();
 
     app.portal.admin.accounts().enable(&ADA).await.done();
     assert!(pending.submit_factor(&totp(&phone.code(app.now()))).await.is_err());
-
-    app.advance(MINUTE);
-    trusted.new_session().await.begin_sign_in(ADA).await;
+    assert!(!staying.has_valid_session().await);
 }
 
 #[tokio::test]

@@ -1,6 +1,6 @@
 //! Account security policy: security key approval, recovery links, reserved email addresses and passkeys.
 
-use postern_core::factor::{hotp, passkey, totp as app_kind};
+use postern_core::factor::{passkey, totp as app_kind};
 use postern_core::model::{EmailAddress, PasskeyError, Refusal};
 use postern_identity::Settings;
 use postern_sign_in::factors::totp::TotpStatus;
@@ -64,21 +64,6 @@ async fn step_up_of_a_stale_session_rotates_its_id() {
     let (ada, phone) = with_totp(&app).await;
     app.advance(STEP_UP_WINDOW);
     assert!(ada.submit_current_totp(&phone).await.done().elevated);
-}
-
-#[tokio::test]
-async fn browser_trust_stays_revoked_after_new_factor_is_removed() {
-    let app = TestApp::open().await;
-    let (_, phone) = with_totp(&app).await;
-    let pending = app.visitor().await.begin_sign_in(ADA).await;
-    let ada = pending.with_session(
-        app.portal.sign_in.verify_second_factor(&pending.context, &totp(&phone.code(app.now())), true).await.done(),
-    );
-    ada.enrol_hotp().await;
-
-    ada.remove(&hotp::KIND).await.done();
-
-    ada.new_session().await.begin_sign_in(ADA).await;
 }
 
 #[tokio::test]

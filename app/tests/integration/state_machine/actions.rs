@@ -19,20 +19,21 @@ use crate::harness::{ORIGIN, Phone, ResultExt, Token, Visitor, code};
 use crate::organisation::sso::app_passwords::CALENDAR;
 
 impl Model {
-    pub async fn sign_in(&mut self, actor: Actor, address: &str, trust: bool, index: Option<Index>) -> Option<()> {
+    pub async fn sign_in(&mut self, actor: Actor, address: &str, stays: bool, index: Option<Index>) -> Option<()> {
         let credential = index.and_then(|index| self.choose_credential(actor, index));
-        self.sign_in_with(actor, address, trust, credential).await
+        self.sign_in_with(actor, address, stays, credential).await
     }
 
     /// Signs in with an email code. If a second factor is needed, uses `self.credentials[at]`.
-    pub async fn sign_in_with(&mut self, actor: Actor, address: &str, trust: bool, at: Option<usize>) -> Option<()> {
+    pub async fn sign_in_with(&mut self, actor: Actor, address: &str, stays: bool, at: Option<usize>) -> Option<()> {
         let mut browser = self.browsers[actor as usize].new_session().await;
+        browser.context.session.stays = stays;
         accepted(browser.request_sign_in(address).await)?;
         let signed_in = match accepted(browser.submit_sign_in_code(&browser.emailed_code().await).await)? {
             SignInOutcome::SignedIn(signed_in) => signed_in,
             SignInOutcome::SecondFactorRequired(session) => {
                 browser.context.session = session;
-                self.pass_second_factor(&browser, trust, at?).await?
+                self.pass_second_factor(&browser, at?).await?
             }
         };
         self.open_session(actor, &browser, signed_in);
@@ -48,9 +49,9 @@ impl Model {
         Some(())
     }
 
-    async fn pass_second_factor(&mut self, browser: &Visitor, trust: bool, at: usize) -> Option<CompletedSignIn> {
+    async fn pass_second_factor(&mut self, browser: &Visitor, at: usize) -> Option<CompletedSignIn> {
         let answer = self.answer(at, browser).await?;
-        let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.context, &answer, trust).await)?;
+        let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.context, &answer).await)?;
         self.record_proof(signed_in.session.handle, at);
         Some(signed_in)
     }
@@ -70,7 +71,7 @@ impl Model {
         let pending =
             accepted(self.app.portal.reports.begin_address_restore(&browser.context, &self.links[link].ticket).await)?;
         browser.context.session = pending.expect("G1: a link alone restored an address");
-        let signed_in = self.pass_second_factor(&browser, false, self.choose_credential(actor, index)?).await?;
+        let signed_in = self.pass_second_factor(&browser, self.choose_credential(actor, index)?).await?;
         let address = browser.context.session.pending.as_ref()?.address.to_string();
         let (_, step) = self.former_addresses.iter().find(|(former, _)| *former == address).expect("a former address");
         self.record_report(*step);
@@ -172,8 +173,8 @@ impl Model {
     pub async fn act(&mut self, actor: Actor, action: Action, index: Index) -> Option<()> {
         let address = self.address.clone();
         match action {
-            Action::SignIn | Action::SignInAndTrust => {
-                self.sign_in(actor, &address, action == Action::SignInAndTrust, Some(index)).await
+            Action::SignIn | Action::SignInAndStay => {
+                self.sign_in(actor, &address, action == Action::SignInAndStay, Some(index)).await
             }
             Action::SignInWithPasskey => {
                 let at = self.choose(index, |it| it.user == actor && matches!(it.device, Device::Key(_)))?;

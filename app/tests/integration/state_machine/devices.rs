@@ -5,7 +5,7 @@ use proptest::sample::Index;
 use super::event::{Actor, DeviceEvent};
 use super::model::{Grant, Model, NOTES, TERMINAL};
 use crate::harness::ResultExt;
-use crate::harness::accounts::MINUTE;
+use crate::harness::accounts::{HOUR, MINUTE};
 use crate::harness::oidc::{accepted, handle_in, has_access};
 
 /// How many grants of other devices are checked after a sign-out.
@@ -57,7 +57,7 @@ impl Model {
     }
 
     async fn sign_out_after_timeout(&mut self) -> Option<()> {
-        self.app.advance(MINUTE * 62);
+        self.app.advance(if self.browsers[0].context.session.stays { HOUR * 24 * 30 } else { MINUTE * 62 });
         assert!(!self.browsers[0].has_valid_session().await, "an idle session works");
         let browser = self.browser_of(Actor::Owner)?;
         let sign_out = async |model: &Self| {

@@ -5,11 +5,11 @@ use postern_testing::Authenticator;
 use proptest::sample::Index;
 
 use super::event::{Action, Actor, Event, Threat};
-use super::model::{Device, GROUP, Grant, Model, Status};
+use super::model::{Device, GROUP, Grant, Model, PAYROLL, Status};
 use crate::harness::accounts::{HOUR, MILLISECOND, MINUTE, STEP_UP_WINDOW};
 use crate::harness::oidc::accepted;
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{CookieJar, ResultExt};
+use crate::harness::{CookieJar, ResultExt, Visitor};
 
 impl Model {
     /// Forges passkey assertions and exhausts the email rate limit, then checks that the owner is not locked out (G5).
@@ -123,6 +123,34 @@ impl Model {
         self.cookies[1] = self.cookies[0].clone();
     }
 
+    async fn steal_remembered_cookie(&mut self, index: Index) -> Option<()> {
+        self.sign_in(Actor::Owner, &self.address.clone(), true, Some(index)).await?;
+        self.next_step().await;
+        // A step-up may give the session level 3 before it is remembered.
+        self.change(Actor::Owner, Action::StepUp, index).await;
+        let day = *index.get(&[2, 29, 31]);
+        self.app.advance(HOUR * 24 * (day - 1));
+        self.steal_cookies();
+
+        let thief = self.browsers[1].clone();
+        assert_eq!(thief.has_valid_session().await, day <= 30, "a session stays for 30 days, and this is day {day}");
+        if day <= 30 {
+            self.check_remembered(&thief).await;
+            self.open_applications(Actor::Attacker).await;
+            if self.change(Actor::Owner, Action::StepUp, index).await.is_some() {
+                self.app.advance(MINUTE);
+                assert!(!thief.has_valid_session().await, "a copied cookie outlived the owner's step-up");
+            }
+        }
+        Some(())
+    }
+
+    async fn check_remembered(&self, thief: &Visitor) {
+        assert!(thief.level().await <= 2, "a remembered cookie has level 3");
+        assert!(PAYROLL.authorize(thief).await.is_none(), "a remembered cookie opened an application of level 3");
+        assert!(thief.as_admin().await.is_err(), "G7: a remembered cookie opened the console");
+    }
+
     async fn sign_in_after_theft(&mut self, index: Index) {
         self.steal_cookies();
         let browser = self.browsers[0].clone();
@@ -148,13 +176,18 @@ impl Model {
             Event::Scenario(action) => Box::pin(self.run_scenario(action, index)).await?,
             Event::Wait(duration) => self.app.advance(duration),
             Event::StealCookie if self.threat == Threat::StaleCookie => self.sign_in_after_theft(index).await,
+            Event::StealRememberedCookie if self.threat == Threat::StaleCookie => {
+                Box::pin(self.steal_remembered_cookie(index)).await?
+            }
             Event::ThiefPostsDuringStepUp if self.threat == Threat::StaleCookie => {
                 self.grant_role(index).await?;
                 self.steal_cookies();
                 self.interfere_with_step_up(index).await?;
             }
             Event::HelpDesk(abuse) if self.threat == Threat::HelpDesk => self.abuse_help_desk(abuse, index).await?,
-            Event::StealCookie | Event::ThiefPostsDuringStepUp | Event::HelpDesk(_) => return None,
+            Event::StealCookie | Event::StealRememberedCookie | Event::ThiefPostsDuringStepUp | Event::HelpDesk(_) => {
+                return None;
+            }
             Event::Theft(event) => Box::pin(self.apply_to_theft(event, index)).await?,
             Event::ConfirmationIsReported => Box::pin(self.report_confirmations(index)).await?,
             Event::PhisherReviewsKey => Box::pin(self.review_key_as_phisher(index)).await?,

@@ -30,7 +30,7 @@ pub enum Actor {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Action {
     SignIn,
-    SignInAndTrust,
+    SignInAndStay,
     SignInWithPasskey,
     SignUpWithFormerAddress,
     SignUpWithSubaddress,
@@ -66,6 +66,8 @@ pub enum Event {
     Scenario(Action),
     Wait(Duration),
     StealCookie,
+    /// The owner stays signed in, and the thief copies her cookie on a later day.
+    StealRememberedCookie,
     /// The owner makes one passkey a console passkey, and uses it to confirm a second. The first confirmation is then
     /// reported with "This wasn't me".
     ConfirmationIsReported,
@@ -217,9 +219,12 @@ impl Threat {
         let own_events: &[Event] = match self {
             Self::MailboxOnly | Self::FreshCookie => &[],
             Self::RelayedCodes => &[Event::PhisherReviewsKey],
-            Self::StaleCookie => {
-                &[Event::StealCookie, Event::ThiefPostsDuringStepUp, Event::Act(Actor::Attacker, Action::SignOut)]
-            }
+            Self::StaleCookie => &[
+                Event::StealCookie,
+                Event::StealRememberedCookie,
+                Event::ThiefPostsDuringStepUp,
+                Event::Act(Actor::Attacker, Action::SignOut),
+            ],
             Self::HelpDesk => {
                 &[Abuse::ChangeAccount, Abuse::InviteOwnMailbox, Abuse::AlterInvitation].map(Event::HelpDesk)
             }
@@ -254,7 +259,7 @@ impl Threat {
 
 const ACTIONS: [(Action, u32); 25] = [
     (Action::SignIn, 5),
-    (Action::SignInAndTrust, 3),
+    (Action::SignInAndStay, 3),
     (Action::SignInWithPasskey, 3),
     (Action::SignUpWithFormerAddress, 3),
     (Action::SignUpWithSubaddress, 2),

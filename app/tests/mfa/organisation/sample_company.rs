@@ -207,7 +207,7 @@ async fn sample_company_reset_undoes_changes_without_duplicating_audit_events() 
 
 #[tokio::test]
 async fn sample_employee_can_still_sign_in_and_use_the_demo_passkey_after_a_month() {
-    let app = TestApp::with(Settings { trust_browser_for: None, require_second_factor: true, ..demo_settings() }).await;
+    let app = TestApp::with(Settings { require_second_factor: true, ..demo_settings() }).await;
     let company = &app.portal.organisation.sample_company;
     let employee = company.employee(&[]).await.expect("an employee");
     app.advance(31 * DAY);

@@ -124,19 +124,3 @@ async fn user_who_missed_the_mfa_deadline_can_enrol_with_a_code_from_an_admin() 
 
     assert_eq!(ada.level().await, 2);
 }
-
-/// The trusted browser is asked for the access code only if the user starts account recovery.
-#[tokio::test]
-async fn trusted_browser_signs_in_as_usual_after_an_admin_issues_an_access_code() {
-    let app = TestApp::open().await;
-    let (_, phone) = with_totp(&app).await;
-    let trusted = app.visitor().await.sign_in_and_trust(&phone).await;
-    let code = issue_code(&app, ADA).await;
-    let trusted = trusted.new_session().await.sign_in(ADA).await;
-
-    let ada = trusted.new_session().await;
-    app.portal.sign_in.begin_recovery_by_code(&ada.context, &address(ADA)).await.done();
-    app.advance(MINUTE);
-
-    ada.begin_sign_in(ADA).await.submit_access_code(&code).await.done();
-}

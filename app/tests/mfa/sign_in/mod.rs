@@ -13,6 +13,6 @@ mod purposes;
 mod races;
 mod recovery;
 mod sign_up;
+mod staying;
 mod step_up;
 mod steps;
-mod trusted_browsers;

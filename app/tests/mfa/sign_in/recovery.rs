@@ -248,8 +248,7 @@ async fn recovery_code_is_not_counted_as_a_failed_attempt_if_the_server_is_overl
         let ada = ada.begin_sign_in(ADA).await;
 
         for _ in 0..10 {
-            let fault =
-                busy.sign_in.verify_second_factor(&ada.context, &recovery(&codes[0]), false).await.internal_error();
+            let fault = busy.sign_in.verify_second_factor(&ada.context, &recovery(&codes[0])).await.internal_error();
             assert!(matches!(fault, InternalError::Work(rejected) if rejected == error), "{fault:?}");
         }
 

@@ -62,8 +62,8 @@ pub(super) fn print_report(report: &RestoreReport, as_of: Timestamp, store: &str
     }
 
     outln!(
-        "Accounts taken from the backup: {}. Their recovery codes, recovery links, invitation links, app passwords, \
-         admin tokens and trusted browsers are revoked.\n\
+        "Accounts taken from the backup: {}. Their recovery codes, recovery links, invitation links, app passwords \
+         and admin tokens are revoked.\n\
          For everything taken from the backup, changes after {as_of} are lost (for a damaged record, see above):\n\
          - Accounts that were disabled later are enabled again, and revoked roles are granted again.\n\
          - End dates are as they were then, and so are the console passkeys.\n\

@@ -8,7 +8,9 @@ use serde_json::{Value, json};
 use strum::VariantArray;
 use tempfile::NamedTempFile;
 use testkit::Phone;
-use testkit::account::{ADA, GRACE, emailed_link, forms, new_recovery_codes, pass_email_step, signed_in};
+use testkit::account::{
+    ADA, GRACE, emailed_link, forms, new_recovery_codes, pass_email_step, pending_sign_in_that_stays, signed_in,
+};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::mfa_api::{allow_email, send_email_code};
@@ -18,7 +20,9 @@ use testkit::visit::enrol_totp;
 
 use crate::organisation::admin_api::roles::{call, create_token, sign_in_admin_with_key};
 use crate::organisation::sso::forward_auth::app_passwords;
-use crate::organisation::sso::forward_auth::flow::{self, ProxyFamily, auth_request, portal_path, send};
+use crate::organisation::sso::forward_auth::flow::{
+    self, ProxyFamily, ask_forward_auth, auth_request, fetch_gate_cookie, send,
+};
 use crate::organisation::sso::oidc::client::{ALL_SCOPES, Client, HOUR, Tokens, settings};
 
 const WIKI: &str = "https://wiki.example.org/";
@@ -67,8 +71,6 @@ pub enum CredentialKind {
     RecoveryLink,
     /// A sign-in that has passed the email code.
     PendingSignIn,
-    /// A browser that skips the second factor.
-    TrustedBrowser,
     /// A passkey or security key.
     Passkey,
     /// A code of an authenticator app or hardware token, at the portal.
@@ -96,7 +98,6 @@ pub const fn row_heading(kind: CredentialKind) -> &'static str {
         CredentialKind::IssuedRecoveryLink => "Recovery link for somebody else",
         CredentialKind::RecoveryLink => "Recovery link",
         CredentialKind::PendingSignIn => "Unfinished sign-in",
-        CredentialKind::TrustedBrowser => "Trusted browser",
         CredentialKind::Passkey => "Passkey",
         CredentialKind::OneTimeCode => "One-time code",
         CredentialKind::RadiusCode => "One-time code over RADIUS",
@@ -109,7 +110,8 @@ pub struct Credentials {
     pub app: TestApp,
     /// Ada's current address.
     pub address: &'static str,
-    /// The trusted browser that has obtained the credentials, after verifying the authenticator app and the passkey.
+    /// The browser that has obtained the credentials, after verifying the authenticator app and the passkey. It stays
+    /// signed in.
     pub device: Browser,
     pub other_device: Browser,
     pub recovery_link: String,
@@ -146,8 +148,8 @@ impl Credentials {
         let recovery_code = new_recovery_codes(&mut other_device).await.remove(0);
         let recovery_link = app.services().admin.accounts().issue_recovery_link(&ADA).await.expect("a link");
 
-        let mut device = pending_sign_in(&app, ADA).await;
-        device.post_form(forms::TOTP, &[("code", &next_code(&app, &phone)), ("trust", "yes")]).await;
+        let mut device = pending_sign_in_that_stays(&app, ADA).await;
+        device.post_form(forms::TOTP, &[("code", &next_code(&app, &phone))]).await;
         prove_key(&mut device, &mut passkey, "/security-keys/authentication").await.expect(200);
 
         let mut api_client = Service::register(&app.api_client(), &app.mail, ADA).await;
@@ -224,11 +226,6 @@ impl Credentials {
                 let response = self.pending_sign_in.post_form(forms::TOTP, &[("code", "000000")]).await;
                 !self.pending_sign_in.follow(response).await.text().contains("This sign-in has expired")
             }
-            CredentialKind::TrustedBrowser => {
-                let mut browser = app.browser();
-                browser.set_browser_id(self.device.device().expect("a device cookie"));
-                has_session(&mut self.after_email_step(browser).await).await
-            }
             CredentialKind::Passkey => {
                 is_accepted(&prove_key(&mut app.browser(), &mut self.passkey, "/passkeys/authentication").await)
             }
@@ -286,21 +283,6 @@ async fn prove_key(browser: &mut Browser, key: &mut Authenticator, route: &str) 
     let options = browser.api_post(route, json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});
     browser.api(Method::PUT, route, assertion).await
-}
-
-async fn ask_forward_auth(app: &TestApp, url: &str, cookie: &str) -> TestResponse {
-    let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", url);
-    send(request.header("accept", "text/html").header("cookie", cookie)).await
-}
-
-/// Goes through the exchange, and returns the gate cookie as `name=value`.
-async fn fetch_gate_cookie(app: &TestApp, browser: &mut Browser, url: &str) -> String {
-    let cookie_of = |response: &TestResponse| response.cookies()[0].split(';').next().expect("a cookie").to_owned();
-
-    let redirect = ask_forward_auth(app, url, "other=1").await;
-    let page = browser.get(&portal_path(&redirect)).await;
-    let exchange = page.location().or_else(|| page.attribute("main a", "href")).expect("a way back");
-    cookie_of(&ask_forward_auth(app, &exchange, &cookie_of(&redirect)).await)
 }
 
 async fn issue_invitation(app: &TestApp, browser: &mut Browser) -> String {

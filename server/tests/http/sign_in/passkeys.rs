@@ -4,7 +4,7 @@ use postern_core::model::Network;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
-use testkit::account::{ADA, GRACE, Owner, PASSKEY_OFFER, decline_passkey, forms, new_recovery_codes, pending_sign_in};
+use testkit::account::{ADA, GRACE, Owner, PASSKEY_OFFER, forms, new_recovery_codes, pending_sign_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
@@ -99,41 +99,6 @@ on_each_store! {
 
         let account = owner.browser.open("/account/security").await;
         assert_eq!(account.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), id);
-    }
-
-    async fn trusted_browser_skips_second_factor_until_revoked(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let owner = Owner::sign_up(&app, ADA).await;
-        let mut browser = app.browser();
-
-        testkit::account::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
-        let page = browser.open("/sign-in").await;
-        let mut fields = page.form(forms::TOTP);
-        fields.retain(|(name, _)| name != "code");
-        fields.extend([("code".to_owned(), owner.next_code(&app)), ("trust".to_owned(), "yes".to_owned())]);
-        let request = browser.request(Method::POST, forms::TOTP).form(&fields);
-        let account = browser.send(browser.with_browser_headers(request, &page.path)).await;
-        let offer = browser.follow(account).await;
-        let account = decline_passkey(&mut browser, &offer).await;
-        account.page(200, "Your applications");
-
-        let account = browser.open("/account/security").await;
-        assert_eq!(account.texts("#sessions li:first-child .pill"), ["This device", "Trusted"]);
-
-        browser.submit(&account, forms::SIGN_OUT, &[]).await;
-        app.advance(721);
-        let account = testkit::account::pass_email_step(&app, &mut browser, ADA).await;
-        account.page(200, "Your applications");
-        assert_eq!(level(&mut browser).await, 2);
-        let account = browser.open("/account/security").await;
-        assert!(account.text().contains("in a trusted browser"));
-
-        let account = browser.submit(&account, "/forms/account/distrust", &[]).await;
-        assert!(account.text().contains("Trust ended.") && !account.text().contains("Stop trusting"));
-
-        browser.submit(&account, forms::SIGN_OUT, &[]).await;
-        app.advance(721);
-        testkit::account::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
     }
 }
 

@@ -61,7 +61,7 @@ fn never_and_zero_switch_a_duration_off() {
         let text = names.map(|name| format!("{name} = {value}")).join("\n");
         let config = load_file(&text, variables(&[])).expect(value);
 
-        assert_eq!(config.settings.trust_browser_for, None);
+        assert_eq!(config.settings.session_timeouts.stay, None);
         assert_eq!(config.settings.delete_unused_after, None);
         assert_eq!(config.vault_delete_unused_after, None);
     }
@@ -89,4 +89,18 @@ fn session_timeouts_need_a_unit_and_idle_timeout_cannot_exceed_lifetime() {
 
     assert!(load_error(&[(IDLE, "13h")]).contains("13h exceeds session.max_lifetime, which is 12h"));
     assert!(load_error(&[(LIFETIME, "30m")]).contains("1h exceeds session.max_lifetime, which is 30m"));
+}
+
+#[test]
+fn shortened_session_timeouts_turn_staying_signed_in_off_unless_it_is_asked_for() {
+    for (text, days) in [
+        ("", Some(30)),
+        ("session.idle_timeout = '8h'", Some(30)),
+        ("session.idle_timeout = '15m'", None),
+        ("session.max_lifetime = '8h'", None),
+        ("session.max_lifetime = '8h'\nsession.trust_browser_for = '7d'", Some(7)),
+    ] {
+        let stay = load_file(text, variables(&[])).expect(text).settings.session_timeouts.stay;
+        assert_eq!(stay.map(|stay| stay.as_secs() / 86_400), days, "{text}");
+    }
 }

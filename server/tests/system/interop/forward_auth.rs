@@ -7,6 +7,7 @@ use std::process::Command;
 use rcgen::{CertifiedKey, generate_simple_self_signed};
 use serde_json::{Value, json};
 use tempfile::{NamedTempFile, TempDir};
+use testkit::account::Owner;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, raw};
 use testkit::process::MASTER_KEY;
@@ -461,12 +462,14 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
 }
 
 pub async fn portal() -> (TestApp, NamedTempFile) {
+    portal_on(Backend::Embedded).await
+}
+
+async fn portal_on(backend: Backend) -> (TestApp, NamedTempFile) {
     let file = NamedTempFile::new().expect("a file");
     std::fs::write(file.path(), RULES).expect("written");
     let path = file.path().to_string_lossy().into_owned();
-    let app =
-        TestApp::with(Backend::Embedded, &[&SETTINGS[..], &[("POSTERN_GATE_RULES_FILE", path.as_str())]].concat())
-            .await;
+    let app = TestApp::with(backend, &[&SETTINGS[..], &[("POSTERN_GATE_RULES_FILE", path.as_str())]].concat()).await;
     (app, file)
 }
 
@@ -484,6 +487,27 @@ pub async fn portal_with_stored_applications() -> TestApp {
 async fn debian_nginx_forwards_only_requests_that_the_gate_allows() {
     let (app, _rules) = portal().await;
     check_proxy(&app, &Proxy::nginx(DEBIAN_NGINX.as_ref(), app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn browser_that_stays_signed_in_passes_nginx_for_30_days_without_a_prompt() {
+    for backend in [Backend::Embedded, Backend::redis()] {
+        let (app, _rules) = portal_on(backend).await;
+        let proxy = Proxy::nginx(DEBIAN_NGINX.as_ref(), app.address, application().await).await;
+        let mut browser = Owner::sign_up(&app, ADA).await.sign_in_and_stay(&app, ADA).await;
+        let mut cookie = "Cookie: a=1".to_owned();
+
+        for day in 1..=31 {
+            let (location, nonce) = proxy.send("GET /x", &[ACCEPT_HTML, &cookie], "").await.redirect_and_cookie();
+            let page = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
+            assert_eq!(page.has_form("/forms/sign-in/send"), day == 31, "day {day}");
+            if day < 31 {
+                cookie = format!("Cookie: {}", proxy.redeem_code(&page, &nonce).await.redirect_and_cookie().1);
+                assert_eq!(proxy.send("GET /x", &[&cookie], "").await.header("remote-level"), ["2"]);
+            }
+            app.advance(24 * 3_600);
+        }
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

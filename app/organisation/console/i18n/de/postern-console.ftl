@@ -27,6 +27,7 @@ recovery-release = Adresse freigeben
 ## Account
 
 account-last-active = Aktiv: { $time }
+account-stays-signed-in = Bleibt angemeldet bis { $time }
 
 ## App password
 
@@ -562,7 +563,6 @@ console-person-can-sign-in = { $name } kann sich anmelden.
     .second-factor = Es gibt einen zweiten Faktor, aber keinen Passkey.
     .email = Es gibt keinen zweiten Faktor.
     .recovery-code = Es sind nur noch Wiederherstellungscodes übrig.
-    .trusted-browser = Das geht nur in einem Browser, den die Person als vertraut markiert hat.
     .recovery-link = Das geht nur mit dem Link zur Wiederherstellung, der für die Person erstellt wurde.
 console-person-may-have-trouble = { $name } kann Probleme bei der Anmeldung haben.
     .works = Diese Anmeldewege sind weiterhin möglich: { $methods }.
@@ -570,7 +570,6 @@ console-person-cannot-sign-in = { $name } kann sich nicht anmelden.
 console-person-method = Passkey
     .second-factor = E-Mail-Code mit zweitem Faktor
     .recovery-code = Wiederherstellungscode
-    .trusted-browser = vertrauter Browser
     .email = E-Mail-Code
     .recovery-link = Link zur Wiederherstellung
     .invitation = Einladung
@@ -670,7 +669,7 @@ console-person-remove-factor = Entfernen
     .kept = Diese Methoden bleiben: { $methods }.
     .last-key = Dies ist der letzte freigegebene Passkey der Person. Anwendungen, die einen Passkey verlangen, kann sie erst wieder öffnen, wenn ein anderer Passkey freigegeben ist.
     .role = Die Person kann die Verwaltungskonsole erst wieder öffnen, wenn sie einen anderen Konsolen-Passkey hat.
-    .text = Die Person wird überall abgemeldet, wo sie sich mit dieser Methode angemeldet hat, und keinem ihrer Browser wird mehr vertraut.
+    .text = Die Person wird überall abgemeldet, wo sie sich mit dieser Methode angemeldet hat.
     .done = „{ $method }“ von { $name } wurde entfernt.
 console-person-only-factor = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn ist keine Anmeldung möglich, bis Sie einen Link zur Wiederherstellung erstellen.
     .with-codes = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn braucht die Anmeldung einen Wiederherstellungscode oder einen Link zur Wiederherstellung.
@@ -683,12 +682,12 @@ console-person-access-ends = Die Person wird überall abgemeldet, und ihre App-P
 console-person-opens-vault = Mit „{ $method }“ entsperrt die Person ihren Tresor, in dem ihre Codes für andere Websites liegen. Danach kann sie den Tresor nur noch mit einem anderen dafür eingerichteten Passkey oder mit seinem Geheimcode entsperren. Hat sie keines von beiden, verliert sie den Tresor.
 console-person-sign-out = Abmelden
     .question = { $name } von { $device } abmelden?
-    .text = Das Gerät wurde zuletzt von { $network } aus verwendet. Seine Sitzung endet, und ihm wird nicht mehr vertraut.
+    .text = Das Gerät wurde zuletzt von { $network } aus verwendet. Seine Sitzung endet.
     .applications = Das Gerät verliert den Zugang zu { $names }.
     .done = Das Gerät von { $name } wurde abgemeldet.
 console-person-end-sessions = Überall abmelden
     .question = { $name } überall abmelden?
-    .text = Alle Sitzungen enden, und keinem Browser wird mehr vertraut. Anmeldemethoden und App-Passwörter funktionieren weiter.
+    .text = Alle Sitzungen enden. Anmeldemethoden und App-Passwörter funktionieren weiter.
     .done = { $name } wurde überall abgemeldet.
 console-person-disable = Deaktivieren
     .question = { $name } deaktivieren?
@@ -873,7 +872,7 @@ console-settings-sign-in = Anmeldung
     .second-factor = Zweiter Faktor erforderlich
     .idle = Abmeldung bei Inaktivität
     .lifetime = Maximale Sitzungsdauer
-    .trust = Vertraute Browser
+    .stay = Angemeldet bleiben
 console-settings-history = Aufbewahrung
     .activity = Kontoaktivität
     .audit-size = Größenlimit des Audit-Protokolls

@@ -28,6 +28,7 @@ recovery-release = Release address
 ## Account
 
 account-last-active = Active { $time }
+account-stays-signed-in = Stays signed in until { $time }
 
 ## App password
 
@@ -564,7 +565,6 @@ console-person-can-sign-in = { $name } can sign in.
     .second-factor = They have a second factor, but no passkey.
     .email = They have no second factor.
     .recovery-code = They have only recovery codes left.
-    .trusted-browser = They can only do so in a browser that they have marked as trusted.
     .recovery-link = They can only do so with the recovery link that was issued for them.
 console-person-may-have-trouble = { $name } may have trouble signing in.
     .works = These ways to sign in can still work: { $methods }.
@@ -572,7 +572,6 @@ console-person-cannot-sign-in = { $name } cannot sign in.
 console-person-method = passkey
     .second-factor = email code with a second factor
     .recovery-code = recovery code
-    .trusted-browser = trusted browser
     .email = email code
     .recovery-link = recovery link
     .invitation = invitation
@@ -672,7 +671,7 @@ console-person-remove-factor = Remove
     .kept = They keep these methods: { $methods }.
     .last-key = This is their last approved passkey. They cannot open applications that need a passkey until another passkey is approved.
     .role = They cannot open the admin console until they have another console passkey.
-    .text = They are signed out wherever they signed in with this method, and none of their browsers is trusted any more.
+    .text = They are signed out wherever they signed in with this method.
     .done = “{ $method }” was removed from { $name }.
 console-person-only-factor = This is the only second factor of { $name }. Without it, they cannot sign in until you issue a recovery link.
     .with-codes = This is the only second factor of { $name }. Without it, they need a recovery code or a recovery link to sign in.
@@ -685,12 +684,12 @@ console-person-access-ends = They are signed out everywhere, and their app passw
 console-person-opens-vault = The person uses “{ $method }” to unlock their vault, which holds their codes for other sites. Afterwards, they can unlock the vault only with another passkey that is set up for it, or with the vault’s secret. If they have neither, they lose the vault.
 console-person-sign-out = Sign out
     .question = Sign { $name } out of { $device }?
-    .text = The device was last used from { $network }. It is signed out, and no longer counts as a trusted browser.
+    .text = The device was last used from { $network }. It is signed out.
     .applications = The device loses access to { $names }.
     .done = The device of { $name } was signed out.
 console-person-end-sessions = Sign out everywhere
     .question = Sign { $name } out everywhere?
-    .text = They are signed out on every device, and none of their browsers is trusted any more. Their sign-in methods and app passwords keep working.
+    .text = They are signed out on every device. Their sign-in methods and app passwords keep working.
     .done = { $name } was signed out everywhere.
 console-person-disable = Disable
     .question = Disable { $name }?
@@ -875,7 +874,7 @@ console-settings-sign-in = Sign-in
     .second-factor = Second factor required
     .idle = Idle timeout
     .lifetime = Longest session
-    .trust = Trusted browsers
+    .stay = Stay signed in
 console-settings-history = Retention
     .activity = Account activity
     .audit-size = Audit log size limit

@@ -27,6 +27,7 @@ recovery-release = Libérer l’adresse
 ## Account
 
 account-last-active = Dernière activité : { $time }
+account-stays-signed-in = Reste connecté jusqu’au { $time }
 
 ## App password
 
@@ -563,7 +564,6 @@ console-person-can-sign-in = { $name } peut se connecter.
     .second-factor = Le compte a un second facteur, mais pas de clé d’accès.
     .email = Le compte n’a pas de second facteur.
     .recovery-code = Il ne lui reste que des codes de récupération.
-    .trusted-browser = Ce n’est possible que dans un navigateur que la personne a déclaré de confiance.
     .recovery-link = Ce n’est possible qu’avec le lien de récupération créé pour cette personne.
 console-person-may-have-trouble = { $name } peut avoir du mal à se connecter.
     .works = Ces moyens de connexion restent possibles : { $methods }.
@@ -571,7 +571,6 @@ console-person-cannot-sign-in = { $name } ne peut pas se connecter.
 console-person-method = clé d’accès
     .second-factor = code par e-mail avec second facteur
     .recovery-code = code de récupération
-    .trusted-browser = navigateur de confiance
     .email = code par e-mail
     .recovery-link = lien de récupération
     .invitation = invitation
@@ -671,7 +670,7 @@ console-person-remove-factor = Supprimer
     .kept = Il lui reste : { $methods }.
     .last-key = C’est sa dernière clé d’accès approuvée. La personne ne pourra plus ouvrir les applications qui exigent une clé d’accès avant l’approbation d’une autre clé.
     .role = La personne ne pourra plus ouvrir la console d’administration tant qu’elle n’aura pas une autre clé d’accès à la console.
-    .text = La personne est déconnectée partout où elle s’est connectée avec cette méthode, et aucun de ses navigateurs ne reste de confiance.
+    .text = La personne est déconnectée partout où elle s’est connectée avec cette méthode.
     .done = La méthode « { $method } » de { $name } a été supprimée.
 console-person-only-factor = C’est le seul second facteur de { $name }. Sans lui, aucune connexion n’est possible tant que vous n’avez pas créé un lien de récupération.
     .with-codes = C’est le seul second facteur de { $name }. Sans lui, il faudra un code ou un lien de récupération pour se connecter.
@@ -684,12 +683,12 @@ console-person-access-ends = La personne est déconnectée partout, et ses mots 
 console-person-opens-vault = La personne utilise « { $method } » pour déverrouiller son coffre, qui contient ses codes pour d’autres sites. Ensuite, elle ne pourra le déverrouiller qu’avec une autre clé d’accès associée au coffre, ou avec son code secret. Si elle n’a ni l’un ni l’autre, elle perd le coffre.
 console-person-sign-out = Déconnecter
     .question = Déconnecter { $name } de { $device } ?
-    .text = L’appareil a été utilisé en dernier depuis { $network }. Sa session est fermée et il n’est plus de confiance.
+    .text = L’appareil a été utilisé en dernier depuis { $network }. Sa session est fermée.
     .applications = L’appareil perd l’accès à { $names }.
     .done = L’appareil de { $name } a été déconnecté.
 console-person-end-sessions = Déconnecter partout
     .question = Déconnecter { $name } partout ?
-    .text = Toutes les sessions sont fermées, et aucun navigateur ne reste de confiance. Les méthodes de connexion et les mots de passe d’application continuent de fonctionner.
+    .text = Toutes les sessions sont fermées. Les méthodes de connexion et les mots de passe d’application continuent de fonctionner.
     .done = Toutes les sessions de { $name } ont été fermées.
 console-person-disable = Désactiver
     .question = Désactiver { $name } ?
@@ -874,7 +873,7 @@ console-settings-sign-in = Connexion
     .second-factor = Second facteur obligatoire
     .idle = Délai d’inactivité
     .lifetime = Durée maximale d’une session
-    .trust = Navigateurs de confiance
+    .stay = Garder la session ouverte
 console-settings-history = Conservation
     .activity = Activité des comptes
     .audit-size = Taille maximale du journal d’audit

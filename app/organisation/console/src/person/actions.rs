@@ -102,8 +102,7 @@ pub fn is_offered(action: AccountAction, context: &PersonContext) -> bool {
         RevokeInvitation => was_invited && !is_revoked && may_replace_invitation,
         RemoveFactor | ResetFactors => !account.factors.is_empty(),
         SignOutDevice => !person.devices.is_empty(),
-        // Offer this even if no device is listed, because it also ends trusted browsers and pending sign-ins, which the
-        // page does not list.
+        // Offer this even if no device is listed, because it also ends pending sign-ins, which the page does not list.
         EndSessions => account.state == LifecycleState::Active,
         RevokeRole => account.role.is_some(),
         // The end date has passed, but the background task may not have marked the account as disabled yet.

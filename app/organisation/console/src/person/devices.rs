@@ -46,7 +46,8 @@ fn device_row(context: &PersonContext, device: &Device) -> AnyView {
     let applications = (!device.applications.is_empty()).then(|| device.applications.join(", ").into_any());
     let time = view! { <RelativeTime at=device.last_used_at now=context.frame.now /> };
     let active = embed(&t!("account-last-active", time = SLOT), time);
-    let facts = in_one_line(applications.into_iter().chain([active, device.network.clone().into_any()]));
+    let stays = device.stays_until.map(|at| embed(&t!("account-stays-signed-in", time = SLOT), view! { <Day at /> }));
+    let facts = in_one_line(applications.into_iter().chain([active, device.network.clone().into_any()]).chain(stays));
     view! { <Item icon=device_icon(device) title=name.into_any() facts>{sign_out}</Item> }.into_any()
 }
 

@@ -78,7 +78,6 @@ fn describe_method(best: SignInMethod, context: &PersonContext) -> (Tone, Option
         SignInMethod::SecondFactor => (Tone::Positive, t!("console-person-can-sign-in", "second-factor")),
         SignInMethod::EmailCode => (Tone::Warning, t!("console-person-can-sign-in", "email")),
         SignInMethod::RecoveryCode => (Tone::Warning, t!("console-person-can-sign-in", "recovery-code")),
-        SignInMethod::TrustedBrowser => (Tone::Warning, t!("console-person-can-sign-in", "trusted-browser")),
         SignInMethod::RecoveryLink => (Tone::Warning, t!("console-person-can-sign-in", "recovery-link")),
     };
     (tone, Some(text))
@@ -89,7 +88,6 @@ fn method_name(method: SignInMethod) -> String {
         SignInMethod::Passkey => t!("console-person-method"),
         SignInMethod::SecondFactor => t!("console-person-method", "second-factor"),
         SignInMethod::RecoveryCode => t!("console-person-method", "recovery-code"),
-        SignInMethod::TrustedBrowser => t!("console-person-method", "trusted-browser"),
         SignInMethod::EmailCode => t!("console-person-method", "email"),
         SignInMethod::RecoveryLink => t!("console-person-method", "recovery-link"),
         SignInMethod::Invitation => t!("console-person-method", "invitation"),

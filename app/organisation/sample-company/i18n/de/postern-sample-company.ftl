@@ -87,7 +87,7 @@ sample-payroll = Gehaltslauf dieses Monats
     .deductions = Steuern und Abgaben
     .net = Auszuzahlen
     .amount = { $amount } €
-sample-payroll-explanation = Nur Mitglieder der Gruppe „finance“ können Payroll öffnen, und nur, wenn sie in den letzten 5 Minuten einen zweiten Faktor verwendet haben. Das gilt auch in einem vertrauten Browser. Administratoren legen diese Regeln in der Verwaltungskonsole fest.
+sample-payroll-explanation = Nur Mitglieder der Gruppe „finance“ können Payroll öffnen, und nur, wenn sie in den letzten 5 Minuten einen zweiten Faktor verwendet haben. Das gilt auch für alle, die angemeldet bleiben. Administratoren legen diese Regeln in der Verwaltungskonsole fest.
 sample-banking-explanation = Banking verlangt einen Passkey. Ein Code genügt nicht, weil eine gefälschte Website Sie zur Eingabe verleiten und den Code dann auf der echten Website verwenden könnte.
 
 ## Console: frame and components

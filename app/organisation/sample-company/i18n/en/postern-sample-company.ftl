@@ -87,7 +87,7 @@ sample-payroll = This month’s pay run
     .deductions = Taxes and contributions
     .net = To be paid
     .amount = €{ $amount }
-sample-payroll-explanation = Only members of the group “finance” can open Payroll, and only if they have used a second factor in the last 5 minutes. This applies even in a trusted browser. Administrators set these rules in the admin console.
+sample-payroll-explanation = Only members of the group “finance” can open Payroll, and only if they have used a second factor in the last 5 minutes. This applies even to people who stay signed in. Administrators set these rules in the admin console.
 sample-banking-explanation = Banking needs a passkey. A code is not enough, because a fake site could trick you into typing the code and then use it on the real site.
 
 ## Console: frame and components

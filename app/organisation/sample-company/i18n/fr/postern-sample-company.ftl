@@ -87,7 +87,7 @@ sample-payroll = Paie de ce mois
     .deductions = Impôts et cotisations
     .net = À verser
     .amount = { $amount } €
-sample-payroll-explanation = Seuls les membres du groupe « finance » peuvent ouvrir Payroll, et seulement s’ils ont utilisé un second facteur au cours des 5 dernières minutes. Cela vaut même dans un navigateur de confiance. Les administrateurs définissent ces règles dans la console.
+sample-payroll-explanation = Seuls les membres du groupe « finance » peuvent ouvrir Payroll, et seulement s’ils ont utilisé un second facteur au cours des 5 dernières minutes. Cela vaut même pour une session restée ouverte. Les administrateurs définissent ces règles dans la console.
 sample-banking-explanation = Banking exige une clé d’accès. Un code ne suffit pas, car un faux site pourrait vous amener à le saisir, puis l’utiliser sur le vrai site.
 
 ## Console: frame and components

@@ -278,6 +278,7 @@ impl ForwardAuth {
             expires_at: now,
             pending: None,
             generation: Session::ANY_GENERATION,
+            stays: false,
         };
         let must_enrol = self.identity.policy.lacks_second_factor(&user);
         let timeouts = self.identity.backend.settings.session_timeouts;

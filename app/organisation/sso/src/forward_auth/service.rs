@@ -205,7 +205,8 @@ impl ForwardAuth {
     ) -> Result<(CookieClaims, SessionState)> {
         let claims = self.choose_cookie(domain, request).map_err(ForwardAuthRefusal::SignIn)?;
         let session_ended = ForwardAuthRefusal::SignIn(CookieState::Invalid);
-        let admitted = self.identity.sessions.touch_as_of(&claims.context(request.network), claims.generation).await;
+        let context = claims.context(request.network);
+        let admitted = self.identity.sessions.touch_as_of(&context, claims.generation, claims.issued_at).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         Ok((claims, state))
     }

@@ -37,7 +37,9 @@ impl Tokens {
     }
 
     pub fn issue_cookie(&self, scope: Scope<'_>, state: &SessionState) -> Result<GateCookie, InternalError> {
-        let Session { handle, user, started_at, expires_at, .. } = state.session;
+        let Session { handle, user, started_at, expires_at, stays, .. } = state.session;
+        // Only the session cookie stays signed in. It fetches the next gate cookie without a prompt.
+        let expires_at = expires_at.min(state.now + state.timeouts.max_lifetime);
         let generation = state.user().generation(handle);
         let claims =
             CookieClaims { user, handle, started_at, expires_at, level: state.level, issued_at: state.now, generation };
@@ -47,7 +49,7 @@ impl Tokens {
             Scope::Host(_) => None,
             Scope::Domain(domain) => Some(domain.to_owned()),
         };
-        Ok(GateCookie { value, domain, max_age_secs: state.now.secs_until(expires_at) })
+        Ok(GateCookie { value, domain, max_age_secs: stays.then(|| state.now.secs_until(expires_at)) })
     }
 
     /// Decrypts the gate cookie. A request can carry several values, because any subdomain can set an additional shared

@@ -62,8 +62,8 @@ pub struct GateCookie {
     pub value: String,
     /// The domain that shares the cookie, or `None` if it belongs to one host.
     pub domain: Option<String>,
-    /// The maximum remaining lifetime of the session.
-    pub max_age_secs: u64,
+    /// How long the browser keeps the cookie, or `None` for as long as it is open.
+    pub max_age_secs: Option<u64>,
 }
 
 impl CookieClaims {
@@ -77,6 +77,7 @@ impl CookieClaims {
             expires_at: self.expires_at,
             pending: None,
             generation: Session::ANY_GENERATION,
+            stays: false,
         };
         SessionContext::new(session, network, Browser::default())
     }
@@ -85,7 +86,7 @@ impl CookieClaims {
 impl GateCookie {
     pub(super) fn header(self) -> Option<HeaderValue> {
         let name = if self.domain.is_some() { SHARED_COOKIE } else { HOST_COOKIE };
-        let mut cookie = cookies::build(name, self.value, Duration::from_secs(self.max_age_secs), true);
+        let mut cookie = cookies::build(name, self.value, self.max_age_secs.map(Duration::from_secs), true);
         if let Some(domain) = self.domain {
             cookie.set_domain(domain);
         }

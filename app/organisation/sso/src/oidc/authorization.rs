@@ -8,7 +8,7 @@ use postern_applications::rules::Requirement;
 use postern_applications::{OpenIdApplication, Principal, Scope};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::{Network, Secret, SessionContext, Timestamp};
+use postern_core::model::{Network, Proof, Secret, SessionContext, Timestamp};
 use postern_core::port::{Count, Expect, Window};
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_identity::audit::Action;
@@ -169,7 +169,6 @@ impl Provider {
             session: session.handle,
             session_started_at: origin.at,
             epoch: account.sign_in_epoch,
-            trust_epoch: origin.is_trusted_browser.then_some(account.organisation.trust_epoch),
             // Take the epoch (the version of the application's settings) from `application`, because the redirect URI
             // was checked against that version. `current` may be newer.
             application_epoch: catalog.registration(&application.id).unwrap_or_else(|| application.epoch()),
@@ -241,10 +240,15 @@ fn authenticate(
     // time spent signing in extends the limit only up to `MAX_PROOF_AGE`, after which no verification counts as recent.
     let waited = requested_at.until(state.now);
     let max_age = request.max_age.map(|age| age.saturating_add(waited).min(age.max(MAX_PROOF_AGE)));
-    let max_age = [max_age, minimum.max_age].into_iter().flatten().min();
+    // The request's `max_age` asks when the person really signed in, so a remembered proof counts with its age. For the
+    // application's own `fresh`, it never does.
+    let proofs = state.user().proofs(state.session.handle).iter();
+    let dated: Vec<Proof> = proofs.map(|proof| Proof { is_remembered: false, ..proof.clone() }).collect();
     let check = |level: u8| -> forward_auth::Result<Authentication> {
-        let requirement = Requirement { level: level.max(minimum.level), max_age, ..minimum.clone() };
+        let requirement = Requirement { level: level.max(minimum.level), ..minimum.clone() };
         check_session(&requirement, principal, state, state.level, state.now)?;
+        let requirement = Requirement { max_age, ..requirement };
+        principal.check(&requirement, state.level, &dated, state.now).map_err(ForwardAuthRefusal::Session)?;
         Ok(Authentication::new(state, level, requirement.level)?)
     };
     let levels = if request.levels.is_empty() { &[3, 2, 1][..] } else { &request.levels };

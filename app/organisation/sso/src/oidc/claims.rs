@@ -77,6 +77,11 @@ pub(super) struct Authentication {
 }
 
 impl Authentication {
+    /// Returns whether a second factor was verified, and counted.
+    pub fn has_second_factor(&self) -> bool {
+        self.level.number() >= 2 && self.methods.contains("mfa")
+    }
+
     /// Describes how the session was authenticated. `required_level` is the level that the session was checked for,
     /// which is at least `reported_level`.
     pub fn new(state: &SessionState, reported_level: u8, required_level: u8) -> Result<Self, InternalError> {
@@ -95,8 +100,6 @@ impl Authentication {
             }
         }
 
-        // Decide `mfa` from the verified factors and not from the level, because a trusted browser has level 2 with
-        // only an email code.
         let has_email = proofs.iter().any(|proof| proof.level == FactorLevel::Mail);
         if proofs.iter().any(|proof| proof.is_passkey_sign_in || (has_email && proof.level > FactorLevel::Mail)) {
             methods.push("mfa");

@@ -49,6 +49,7 @@ impl Grants for Provider {
                     browser: grant.browser_name,
                     network: grant.network,
                     last_used_at,
+                    stays_until: None,
                     applications: vec![name],
                 });
             }

@@ -57,8 +57,6 @@ pub(super) struct Grant {
     /// that epoch, which ends every grant. That includes the grants of the session that made the change, because
     /// somebody may have obtained them with a stolen cookie.
     pub epoch: u64,
-    /// The account's `trust_epoch`, if the session skipped the second factor in a trusted browser.
-    pub trust_epoch: Option<u64>,
     /// The version (epoch) of the application's settings when the grant was authorised, or when a periodic check last
     /// found it valid. The grant must meet all stricter settings that the application has had since. An
     /// application in a file has no epochs, so this is its [registration](Catalog::registration) instead.
@@ -275,9 +273,8 @@ impl Grant {
     pub fn is_upheld(&self, user: &User) -> bool {
         let Some(account) = &user.account else { return false };
         account.sign_in_epoch == self.epoch
-            && self.trust_epoch.is_none_or(|epoch| epoch == account.organisation.trust_epoch)
             && !user.is_signed_out(self.device())
-            && (self.authentication.level.number() >= 2 || !assurance::requires_second_factor(user))
+            && (self.authentication.has_second_factor() || !assurance::requires_second_factor(user))
             && self.authentication.factors.iter().all(|factor| user.factor(*factor).is_some())
     }
 

@@ -375,7 +375,7 @@ impl AccountService {
             .await
     }
 
-    /// Revokes the account's sessions, pending sign-ins, trusted browsers and admin tokens.
+    /// Revokes the account's sessions, pending sign-ins and admin tokens.
     ///
     /// # Errors
     ///
@@ -395,7 +395,7 @@ impl AccountService {
             .await
     }
 
-    /// Signs one device out: ends its session and its OpenID Connect grants, and stops trusting it as a browser.
+    /// Signs one device out: ends its session and its OpenID Connect grants.
     ///
     /// # Errors
     ///
@@ -411,7 +411,7 @@ impl AccountService {
                 let browsers = Device::of_sessions(&self.admin.backend, user, |_| Vec::new());
                 let found = browsers.into_iter().find(|browser| browser.handle == device);
                 let name = found.map_or_else(|| device.to_string(), |found| found.browser.to_string());
-                assurance::revoke_device(user, device);
+                user.sign_out_device(device);
                 Ok(Change { event: change.event.change("device", Some(&name), None), ..change })
             })
             .await

@@ -1,7 +1,7 @@
 //! Works out whether somebody can sign in, and if not, why not.
 //!
 //! There are two ways to sign in: with a passkey alone, or with an email code followed by a second factor if the
-//! account has ever had one. A recovery code, a recovery link or a trusted browser can replace that second factor. The
+//! account has ever had one. A recovery code or a recovery link can replace that second factor. The
 //! link in an invitation can replace the first email code.
 //!
 //! The settings `sign_up` and `accounts.domains` matter only for addresses that have no account.
@@ -283,7 +283,6 @@ impl DiagnosisService {
             (has_passkey, SignInMethod::Passkey),
             (has_second_step && records.iter().any(|record| is_second_factor(record)), SignInMethod::SecondFactor),
             (has_second_step && records.iter().any(|it| it.kind == recovery_codes::KIND), SignInMethod::RecoveryCode),
-            (!self.admin.sessions.trusted_browsers(user, now).is_empty(), SignInMethod::TrustedBrowser),
         ];
         Ok(methods.into_iter().filter_map(|(works, method)| works.then_some(method)).collect())
     }

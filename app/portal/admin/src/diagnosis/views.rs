@@ -100,7 +100,6 @@ pub enum SignInMethod {
     Passkey,
     SecondFactor,
     RecoveryCode,
-    TrustedBrowser,
     EmailCode,
     RecoveryLink,
     Invitation,

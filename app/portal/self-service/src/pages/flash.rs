@@ -22,7 +22,6 @@ pub(super) enum AccountOutcome {
     KeyVerified(FactorId, String),
     SessionEnded,
     OtherSessionsEnded,
-    TrustRevoked,
     AppPasswordRemoved,
     AddressChanged(String),
     AddressReleased,
@@ -48,7 +47,6 @@ impl AccountOutcome {
             Self::KeyVerified(_, name) => message!("security-key-verified", name = name),
             Self::SessionEnded => Message::title_only(t!("account-session-ended")),
             Self::OtherSessionsEnded => Message::title_only(t!("account-others-ended")),
-            Self::TrustRevoked => message!("account-trust-ended"),
             Self::AppPasswordRemoved => Message::title_only(t!("app-password-removed")),
             Self::AddressChanged(address) => {
                 Message::new(t!("account-address-changed", address = address), t!("account-address-changed", "text"))

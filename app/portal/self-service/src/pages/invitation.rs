@@ -57,7 +57,7 @@ fn void_link(refusal: &Refusal) -> Reply {
 }
 
 #[server(prefix = "/forms", endpoint = "invitation", protocol = HtmlForm<AccountPages>)]
-async fn accept_invitation(ticket: SecretText) -> UiResult {
+async fn accept_invitation(ticket: SecretText, stay: Text) -> UiResult {
     let mut visitor: Visitor = extract().await?;
     let AccountPages { sign_in, .. } = AcceptInvitation::state();
 
@@ -69,7 +69,7 @@ async fn accept_invitation(ticket: SecretText) -> UiResult {
         sign_in.read_invitation(ticket.text()).await?;
         visitor = visitor.start_over().await?;
     }
-    let signed_in = sign_in.accept_invitation(&visitor.context, ticket.text()).await?;
+    let signed_in = sign_in.accept_invitation(&visitor.context.staying(stay.is_checked()), ticket.text()).await?;
     visitor.control.sign_in(signed_in).await?;
     Ok(Reply::redirect(Page::ADD_FACTOR))
 }
@@ -104,7 +104,11 @@ pub(super) fn InvitationPage(
             <div class="says" data-says=""></div>
             <NoteTemplate when="no-passkeys" note=NoteView::wait(message!("invitation-no-passkeys")) />
             <NoScript><p class="panel">{t!("invitation-no-passkeys", "no-script")}</p></NoScript>
-            <ButtonForm action=AcceptInvitation::PATH label=t!("invitation-accept") hidden />
+            <PostForm action=AcceptInvitation::PATH class="stack">
+                <Hidden fields=hidden />
+                <StaySignedIn field=field!(AcceptInvitation.stay) />
+                <Submit label=t!("invitation-accept") />
+            </PostForm>
             <p class="footnote">
                 {t!("invitation-valid-until", time = time::day_and_time(expires_at))}
                 <br />

@@ -175,7 +175,7 @@ fn steps(lost: LostDevice, contact: &str, now: Timestamp) -> AnyView {
         let remove = (!methods.is_empty())
             .then(|| view! { <li id="remove"><h2>{t!("lost-remove")}</h2><ul class="items">{methods}</ul></li> });
 
-        let mut devices: Vec<_> = lost.devices.into_iter().map(|it| device_row(it, None, None, now)).collect();
+        let mut devices: Vec<_> = lost.devices.into_iter().map(|it| device_row(it, None, now)).collect();
         devices.extend(lost.app_passwords.into_iter().map(|password| app_password_row(password, now)));
         let devices = if devices.is_empty() {
             view! { <p>{t!("lost-sign-out", "none")}</p> }.into_any()

@@ -179,6 +179,7 @@ async fn skip_factor(factor: Text) -> UiResult {
 #[server(prefix = "/forms", endpoint = "account/keep", protocol = HtmlForm<Accounts>)]
 async fn create_account(
     shown_address: Text,
+    stay: Text,
     #[server(default)] keep: Vec<String>,
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
@@ -189,7 +190,8 @@ async fn create_account(
     let mut skipped = parse_ids(&shown)?;
     skipped.retain(|id| !selected.contains(id));
 
-    let created = accounts.create_from_session(&visitor.context, shown_address.text(), &selected, &skipped).await;
+    let context = visitor.context.staying(stay.is_checked());
+    let created = accounts.create_from_session(&context, shown_address.text(), &selected, &skipped).await;
     if matches!(created, Err(UseCaseError::Refused(Refusal::NotConfirmed | Refusal::BadSetting(_)))) {
         save_skipped(&visitor, &skipped).await?;
     }
@@ -271,7 +273,6 @@ impl SaveSession {
             origin: &self.origin,
             has_alternatives: false,
             is_sign_in: false,
-            trust_days: None,
         });
         let name = record.name.clone();
         let left = t!("save-account-left", count = self.unproved().count());
@@ -312,6 +313,7 @@ impl SaveSession {
                     <input type="hidden" name=field!(CreateAccount.shown_address) value=address />
                     {list}
                     {demo_key}
+                    <StaySignedIn field=field!(CreateAccount.stay) />
                     <Submit label=t!("save-account-keep") />
                 </PostForm>
             </Card>

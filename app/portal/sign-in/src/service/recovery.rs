@@ -119,8 +119,7 @@ impl SignIn {
 
     /// Starts account recovery for a user who has a temporary access code from an admin.
     ///
-    /// Emails a sign-in code first. The next step asks for the access code, even in a browser that is trusted to skip
-    /// the second factor.
+    /// Emails a sign-in code first. The next step asks for the access code.
     ///
     /// # Errors
     ///

@@ -236,7 +236,7 @@ impl Requirement {
             return Err(Shortfall::Mailbox);
         }
 
-        // If the account has a second factor, an email code never satisfies `max_age`, even in a trusted browser.
+        // If the account has a second factor, an email code never satisfies `max_age`.
         let factor_level = FactorLevel::from_number(rule.level).max(if session.has_second_factor {
             FactorLevel::Code
         } else {

@@ -314,7 +314,7 @@ fn requirement_checks_membership_then_level_then_proof_age() {
         otherwise: None,
     };
     let check_at = |requirement: &Requirement, groups: &[GroupName], time| {
-        let level = Level::for_account(&proofs, true, false);
+        let level = Level::for_account(&proofs, true);
         let mailbox_verified_at = Some(now);
         let session = SessionProofs {
             account: Candidate { id: [1; 16].into(), address: &ada, groups },

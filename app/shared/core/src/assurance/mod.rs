@@ -95,8 +95,7 @@ pub fn level(user: &User, session: SessionHandle) -> Level {
     if user.account.is_none() {
         return Level::for_visitor(proofs);
     }
-    let is_trusted_browser = user.session_origin(session).is_some_and(|origin| origin.is_trusted_browser);
-    Level::for_account(proofs, requires_second_factor(user), is_trusted_browser)
+    Level::for_account(proofs, requires_second_factor(user))
 }
 
 /// Returns whether a session redeemed a recovery link within the last 10 minutes, and may therefore enrol factors.
@@ -258,7 +257,6 @@ pub fn record_addition(user: &mut User, ids: &[FactorId], now: Timestamp) {
     remember_required_level(user);
     let Some(account) = &mut user.account else { return };
     let change = account.changes.advance(now);
-    account.trusted_browsers.clear();
     for factor in user.factors.iter_mut().filter(|factor| ids.contains(&factor.id)) {
         factor.provenance.added_by = change;
     }
@@ -354,7 +352,7 @@ pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> R
 }
 
 /// Removes the selected factors, and revokes what was obtained with them: sessions (except `actor`), OpenID Connect
-/// grants, trusted browsers, admin tokens and the levels of app passwords. The account's required level stays the same.
+/// grants, admin tokens and the levels of app passwords. The account's required level stays the same.
 pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
     remember_required_level(user);
     let credentials: Vec<_> = user.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
@@ -363,9 +361,6 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
     for id in &ids {
         user.remove(*id, actor);
     }
-    user.sessions.retain(|session| {
-        Some(session.handle) == actor || !session.origin.as_ref().is_some_and(|origin| origin.is_trusted_browser)
-    });
     let max_level = highest_level(user.factors.iter()).number();
 
     let Some(account) = &mut user.account else { return };
@@ -374,7 +369,6 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
         account.remember_removed_credential(credential);
     }
 
-    account.trusted_browsers.clear();
     account.organisation.revoke_for_factors(&ids, max_level, &mut account.changes);
 }
 
@@ -384,8 +378,7 @@ fn credential_id(factor: &FactorRecord) -> Option<Vec<u8>> {
     passkey::State::of(factor).map(|key| key.credential_id)
 }
 
-/// Ends all sessions except `actor`, and all pending sign-ins, trusted browsers, OpenID Connect grants and admin
-/// tokens.
+/// Ends all sessions except `actor`, and all pending sign-ins, OpenID Connect grants and admin tokens.
 ///
 /// This is exactly what happens when an administrator ends an account's sessions. Other events differ as follows:
 ///
@@ -402,7 +395,6 @@ pub fn end_sessions(user: &mut User, actor: Option<SessionHandle>) {
     }
     if let Some(account) = &mut user.account {
         account.end_sign_ins();
-        account.trusted_browsers.clear();
         account.revoke_admin_tokens();
     }
 }
@@ -414,15 +406,6 @@ pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
         .retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
     if let Some(account) = &mut user.account {
         account.organisation.app_passwords.clear();
-    }
-}
-
-/// Signs a device out at the request of another device. The device may have been lost, so it also stops being a trusted
-/// browser.
-pub fn revoke_device(user: &mut User, device: DeviceHandle) {
-    user.sign_out_device(device);
-    if let Some(account) = &mut user.account {
-        account.trusted_browsers.remove_device(device);
     }
 }
 
@@ -580,7 +563,7 @@ pub fn is_passkey(factor: &FactorRecord) -> bool {
 /// Allows a passkey to sign in on its own from now on, if it has just verified its user (by PIN or biometrics) in a
 /// session that has also verified an email code. Other kinds of factor are ignored.
 pub fn record_user_verification(user: &mut User, id: FactorId, session: SessionHandle) -> Result<(), Unreadable> {
-    let has_email = user.proofs(session).iter().any(|proof| proof.level == FactorLevel::Mail);
+    let has_email = user.proofs(session).iter().any(|proof| proof.level == FactorLevel::Mail && !proof.is_remembered);
     for key in user.factors.iter_mut().filter(|factor| factor.id == id && factor.kind == passkey::KIND) {
         key.provenance.verified_user_with_email |= has_email && passkey::State::read(&key.state)?.verified;
     }

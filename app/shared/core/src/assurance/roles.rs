@@ -67,6 +67,6 @@ pub fn valid_admin_tokens(user: &User, now: Timestamp) -> impl Iterator<Item = &
 pub fn role_proof(user: &User, session: SessionHandle) -> Option<&Proof> {
     let proofs = user.proofs(session).iter().filter(|_| level(user, session).number() == FactorLevel::Passkey.number());
     proofs
-        .filter(|proof| proof.level == FactorLevel::Passkey && is_console_passkey(user, proof.factor))
+        .filter(|proof| proof.current_level() == FactorLevel::Passkey && is_console_passkey(user, proof.factor))
         .max_by_key(|proof| proof.at)
 }

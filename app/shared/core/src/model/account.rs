@@ -8,8 +8,7 @@ use serde_bytes::ByteBuf;
 
 use super::{
     ActionCounts, BrowserId, ChangeHistory, ChangeNumber, EmailAddress, EnrolmentWindow, FactorId, FactorLevel,
-    FactorRecord, Issuer, Language, OrganisationData, PendingInvitation, TimeBounds, Timestamp, TrustedBrowsers,
-    UserName,
+    FactorRecord, Issuer, Language, OrganisationData, PendingInvitation, TimeBounds, Timestamp, UserName,
 };
 
 /// The maximum number of returning browsers per account. The least recently seen is evicted first.
@@ -97,8 +96,6 @@ pub struct Account {
     /// Browsers that signed in before, the least recently seen first.
     #[serde(rename = "devices")]
     browsers: Vec<BrowserId>,
-    /// Browsers in which an email code is enough to sign in.
-    pub trusted_browsers: TrustedBrowsers,
     /// The account's data for single sign-on, the directory and the admin console. When it is serialised, its fields
     /// are stored directly among the account's own.
     #[serde(flatten)]
@@ -167,7 +164,6 @@ impl Account {
             actions: ActionCounts::default(),
             former_addresses: Vec::new(),
             browsers: Vec::new(),
-            trusted_browsers: TrustedBrowsers::default(),
             organisation: OrganisationData::new(now),
         }
     }
@@ -258,13 +254,12 @@ impl Account {
         !known
     }
 
-    /// Forgets all browsers except the one whose cookies hold the ids `cookie_ids`, and revokes all browser trust.
+    /// Forgets all browsers except the one whose cookies hold the ids `cookie_ids`.
     pub fn forget_browsers_except(&mut self, cookie_ids: &[BrowserId]) {
-        self.trusted_browsers.clear();
         self.browsers.retain(|browser| cookie_ids.contains(browser));
     }
 
-    /// Clears all known and trusted browsers, so that the next sign-in from each triggers a new-browser notification.
+    /// Clears all known browsers, so that the next sign-in from each triggers a new-browser notification.
     pub fn forget_browsers(&mut self) {
         self.forget_browsers_except(&[]);
     }
@@ -331,7 +326,6 @@ mod tests {
             recovery_link: _,
             sign_in_epoch: _,
             changes: _,
-            trusted_browsers: _,
             organisation: _,
             // These fields neither hold nor validate credentials.
             user_name: _,

@@ -33,6 +33,10 @@ pub struct Session {
     /// The [generation](super::SessionOrigin::generation) of the session for which this id was issued.
     #[serde(default)]
     pub generation: u32,
+    /// Whether the session stays signed in. In a visitor's session, this is the choice for the sign-in that is under
+    /// way.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub stays: bool,
 }
 
 /// A sign-in that has passed email verification and is awaiting a second factor.
@@ -94,6 +98,12 @@ impl SessionContext {
     /// Creates a request context that is not tied to a session cookie.
     pub fn new(session: Session, network: Network, browser: Browser) -> Self {
         Self { session, network, browser, rotation: IdRotation::default() }
+    }
+
+    /// Returns a copy with which a sign-in does or does not [stay signed in](Session::stays).
+    #[must_use]
+    pub fn staying(&self, stays: bool) -> Self {
+        Self { session: Session { stays, ..self.session.clone() }, ..self.clone() }
     }
 
     /// Returns whether the session belongs to an account.

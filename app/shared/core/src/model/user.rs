@@ -25,12 +25,20 @@ pub struct Proof {
     /// this verification. The number is limited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sign_outs: Option<u8>,
+    /// Whether the ordinary timeouts have passed since, in a session that [stays signed in](Stay).
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_remembered: bool,
 }
 
 impl Proof {
     /// Creates a verification record with `is_passkey_sign_in` unset.
     pub const fn new(factor: FactorId, level: FactorLevel, at: Timestamp) -> Self {
-        Self { factor, level, at, is_passkey_sign_in: false, sign_outs: None }
+        Self { factor, level, at, is_passkey_sign_in: false, sign_outs: None, is_remembered: false }
+    }
+
+    /// Returns the level that the verification counts for now. A remembered passkey counts as a code.
+    pub fn current_level(&self) -> FactorLevel {
+        if self.is_remembered { self.level.min(FactorLevel::Code) } else { self.level }
     }
 }
 
@@ -68,9 +76,9 @@ pub struct SessionOrigin {
     pub browser: BrowserName,
     /// The network from which the session was last used.
     pub network: String,
-    /// Whether the second factor was skipped because the browser was trusted.
-    #[serde(rename = "is_remembered")]
-    pub is_trusted_browser: bool,
+    /// Set if the owner chose to stay signed in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stay: Option<Stay>,
     /// Whether the sign-in redeemed a recovery link.
     pub is_recovery: bool,
     /// Who issued the recovery link that the sign-in redeemed. This is kept until the session adds a second factor.
@@ -99,6 +107,23 @@ pub struct SessionOrigin {
     /// counted for the account as a whole.
     #[serde(default, skip_serializing_if = "ActionCounts::is_empty")]
     pub actions: ActionCounts,
+}
+
+impl SessionOrigin {
+    /// Returns [when an ordinary timeout last passed](Stay::lapsed_at), if the session has outlived one.
+    pub fn lapsed_at(&self) -> Option<Timestamp> {
+        self.stay?.lapsed_at
+    }
+}
+
+/// What a session keeps if its owner chose "Stay signed in". It outlives the ordinary timeouts, which only
+/// [weaken it](crate::rules::SessionTimeouts::remember).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stay {
+    /// When the session ends. Nothing extends this.
+    pub until: Timestamp,
+    /// When an ordinary timeout last passed. Gate cookies from before then are invalid.
+    pub lapsed_at: Option<Timestamp>,
 }
 
 /// The user record of an anonymous visitor, an account or an MFA API user.

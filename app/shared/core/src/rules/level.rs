@@ -38,17 +38,16 @@ impl Level {
     /// Returns the level of an account's session, given the factors that it has verified.
     ///
     /// - Level 1: an email code alone, if the account has no second factor.
-    /// - Level 2: an email code and another code, or an email code in a trusted browser.
+    /// - Level 2: an email code and another code.
     /// - Level 3: an email code and a passkey, or a sign-in with a passkey alone.
     ///
-    /// A passkey that is waiting for approval counts as a code. If the account has a second factor that the session has
-    /// yet to verify, the level is 0, which grants nothing.
-    pub fn for_account(proofs: &[Proof], has_second_factor: bool, is_trusted_browser: bool) -> Self {
+    /// A passkey that is remembered or waiting for approval counts as a code. If the account has a second factor that
+    /// the session has yet to verify, the level is 0, which grants nothing.
+    pub fn for_account(proofs: &[Proof], has_second_factor: bool) -> Self {
         match Self::for_visitor(proofs) {
             _ if proofs.iter().any(|proof| proof.is_passkey_sign_in) => {
-                Self(proofs.iter().map(|proof| proof.level.number()).max().unwrap_or_default())
+                Self(proofs.iter().map(|proof| proof.current_level().number()).max().unwrap_or_default())
             }
-            Self(1) if has_second_factor && is_trusted_browser => Self(2),
             Self(1) if has_second_factor => Self::NONE,
             level => level,
         }
@@ -57,7 +56,7 @@ impl Level {
     /// Returns the level that a visitor has reached: 1 for an email code, 2 with another code as well, and 3 with a
     /// passkey as well. A visitor's level is only displayed, and grants nothing.
     pub(crate) fn for_visitor(proofs: &[Proof]) -> Self {
-        let passed = |factor_level| proofs.iter().any(|proof| proof.level == factor_level);
+        let passed = |factor_level| proofs.iter().any(|proof| proof.current_level() == factor_level);
         match (passed(FactorLevel::Mail), passed(FactorLevel::Code), passed(FactorLevel::Passkey)) {
             (false, _, _) => Self(0),
             (true, false, false) => Self(1),
@@ -101,7 +100,6 @@ mod tests {
             Level::for_account(
                 &factor_levels.iter().map(|factor_level| proof(*factor_level)).collect::<Vec<_>>(),
                 has_second_factor,
-                false,
             )
             .number()
         };
@@ -112,21 +110,14 @@ mod tests {
         assert_eq!(level(&[FactorLevel::Passkey], true), 0);
 
         let passkey = Proof { is_passkey_sign_in: true, ..proof(FactorLevel::Passkey) };
-        assert_eq!(Level::for_account(std::slice::from_ref(&passkey), true, false).number(), 3);
+        assert_eq!(Level::for_account(std::slice::from_ref(&passkey), true).number(), 3);
         assert_eq!(Level::for_visitor(&[passkey]).number(), 0);
 
-        let remembered = |factor_levels: &[FactorLevel], has_second_factor| {
-            Level::for_account(
-                &factor_levels.iter().map(|factor_level| proof(*factor_level)).collect::<Vec<_>>(),
-                has_second_factor,
-                true,
-            )
-            .number()
-        };
-
-        assert_eq!(
-            [remembered(&[FactorLevel::Mail], true), remembered(&[FactorLevel::Mail], false), remembered(&[], true)],
-            [2, 1, 0]
-        );
+        let remembered = |proof| Proof { is_remembered: true, ..proof };
+        let alone = remembered(Proof { is_passkey_sign_in: true, ..proof(FactorLevel::Passkey) });
+        let [email, key] = [FactorLevel::Mail, FactorLevel::Passkey].map(proof).map(remembered);
+        assert_eq!(Level::for_account(&[alone], true).number(), 2);
+        assert_eq!(Level::for_account(&[email.clone(), key], true).number(), 2);
+        assert_eq!(Level::for_account(&[email], false).number(), 1);
     }
 }

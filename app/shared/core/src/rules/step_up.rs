@@ -11,9 +11,9 @@ pub const MAX_PROOF_AGE: Duration = Duration::from_mins(10);
 /// creating a passkey.
 pub const TIME_TO_FINISH: Duration = Duration::from_mins(2);
 
-/// Returns the highest assurance level verified within `max_age`.
+/// Returns the highest assurance level verified within `max_age`. A remembered proof is never fresh.
 pub fn level_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<FactorLevel> {
-    proofs.iter().filter(|proof| now <= proof.at + max_age).map(|proof| proof.level).max()
+    proofs.iter().filter(|proof| !proof.is_remembered && now <= proof.at + max_age).map(|proof| proof.level).max()
 }
 
 #[cfg(test)]

@@ -235,6 +235,7 @@ notification-account-created = Ihr Konto wurde angelegt
     .methods = Ihr neues Konto hat die folgenden Anmeldemethoden.
 notification-signed-in = Jemand hat sich in einem neuen Browser angemeldet
     .text = Jemand hat sich in einem Browser, den wir nicht kennen, bei Ihrem Konto angemeldet. Wenn Sie das waren, müssen Sie nichts tun.
+notification-stays-signed-in = Dieser Browser bleibt bis { $time } angemeldet.
 notification-codes-renewed = Sie haben neue Wiederherstellungscodes
     .text = Für Ihr Konto wurden neue Wiederherstellungscodes erstellt. Ältere Codes funktionieren nicht mehr.
 notification-recovery-used = Ein Wiederherstellungscode wurde verwendet

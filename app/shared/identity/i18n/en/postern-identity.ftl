@@ -239,6 +239,7 @@ notification-account-created = Your account was created
     .methods = Your new account has the following sign-in methods.
 notification-signed-in = Someone signed in from a new browser
     .text = Someone signed in to your account from a browser that we don’t recognise. If this was you, there is nothing to do.
+notification-stays-signed-in = This browser stays signed in until { $time }.
 notification-codes-renewed = You have new recovery codes
     .text = New recovery codes were created for your account. Any older recovery codes no longer work.
 notification-recovery-used = A recovery code was used

@@ -243,6 +243,7 @@ notification-account-created = Votre compte a été créé
     .methods = Votre nouveau compte dispose des méthodes de connexion suivantes.
 notification-signed-in = Connexion depuis un nouveau navigateur
     .text = Quelqu’un s’est connecté à votre compte depuis un navigateur que nous ne connaissons pas. Si c’était vous, vous n’avez rien à faire.
+notification-stays-signed-in = Ce navigateur reste connecté jusqu’au { $time }.
 notification-codes-renewed = Vous avez de nouveaux codes de récupération
     .text = De nouveaux codes de récupération ont été générés pour votre compte. Les anciens codes ne sont plus valables.
 notification-recovery-used = Un code de récupération a été utilisé

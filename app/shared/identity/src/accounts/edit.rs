@@ -195,7 +195,6 @@ fn is_limited(event: &AuditEvent) -> bool {
             | Action::SignedOut
             | Action::ApplicationOpened
             | Action::SessionsEnded
-            | Action::TrustRevoked
             | Action::FactorRemoved
             | Action::AppPasswordRemoved
             | Action::ApiKeyDisabled

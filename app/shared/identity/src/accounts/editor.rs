@@ -82,6 +82,7 @@ impl AccountEditor {
     /// The caller must make sure that the commit fails if the stored record changes in the meantime. Reading the record
     /// through the transaction does that.
     pub fn edit_of(&self, id: UserId, mut user: User, now: Timestamp) -> UserEdit<'_> {
+        self.backend.settings.session_timeouts.remember(&mut user, now);
         let before = Box::new(Derived::of(&user, now));
         user.factors.retain(|factor| !factor.has_expired(now));
         UserEdit { id, user, effects: self.effects(id, now), session: None, before, restored_since: None }

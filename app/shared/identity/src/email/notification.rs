@@ -10,7 +10,7 @@ use postern_core::factor::recovery_codes;
 use postern_core::model::typed_text::defang;
 use postern_core::model::{
     BrowserName, ChangeNumber, Email, EmailAddress, EventKind, EventSource, FactorKind, FactorRecord, Language, Role,
-    SessionHandle, Timestamp, User,
+    SessionContext, SessionHandle, Timestamp, User,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 use serde::{Deserialize, Serialize};
@@ -61,7 +61,10 @@ pub enum AccountChange {
     /// The account was created, with these second factors.
     Created(Vec<FactorSummary>),
     /// Somebody signed in to the account.
-    SignedIn,
+    SignedIn {
+        /// When the session ends, if the browser stays signed in.
+        stays_until: Option<Timestamp>,
+    },
     /// New recovery codes have replaced the previous ones.
     CodesRenewed,
     /// A recovery code was used. Holds the number of codes that are left.
@@ -140,6 +143,11 @@ pub struct Recovery {
 }
 
 impl AccountChange {
+    /// Describes the sign-in of `context`, in a browser that the account does not know.
+    pub fn new_browser(context: &SessionContext) -> Self {
+        Self::SignedIn { stays_until: context.session.stays.then_some(context.session.expires_at) }
+    }
+
     /// Returns the change for a new factor. `user` is the state before the factor is added.
     pub fn enrolment(user: &User, factor: &FactorRecord, provider: Option<&'static str>, now: Timestamp) -> Self {
         let is_before_codes = user.find_by_kind(&recovery_codes::KIND).is_none();
@@ -170,7 +178,7 @@ impl AccountChange {
             Self::VaultLinked(_) => EventKind::VaultLinked,
             Self::VaultUnlinked(_) => EventKind::VaultUnlinked,
             Self::Created(_) => EventKind::AccountMade,
-            Self::SignedIn => EventKind::SignedIn,
+            Self::SignedIn { .. } => EventKind::SignedIn,
             Self::CodesRenewed => EventKind::CodesRenewed,
             Self::RecoveryCodeUsed(_) => EventKind::RecoveryUsed,
             Self::AddressChanged(_) => EventKind::AddressChanged,
@@ -281,7 +289,7 @@ impl AccountChange {
             Self::VaultUnlinked(_) => t!("notification-vault-unlinked", "text"),
             Self::Created(factors) if factors.is_empty() => t!("notification-account-created", "text"),
             Self::Created(_) => t!("notification-account-created", "methods"),
-            Self::SignedIn => t!("notification-signed-in", "text"),
+            Self::SignedIn { .. } => t!("notification-signed-in", "text"),
             Self::CodesRenewed => t!("notification-codes-renewed", "text"),
             Self::RecoveryCodeUsed(count) => t!("notification-recovery-used", "text", count = count),
             Self::AddressChanged(address) => t!("notification-address-changed", "text", address = defang(address)),
@@ -548,7 +556,10 @@ impl NotificationDraft {
 
 fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrigin) -> Content {
     let time = from.day_and_time(origin.at);
-    let details = vec![t!("notification-when", time = &time), t!("notification-from", source = origin.describe())];
+    let mut details = vec![t!("notification-when", time = &time), t!("notification-from", source = origin.describe())];
+    if let AccountChange::SignedIn { stays_until: Some(until) } = change {
+        details.push(t!("notification-stays-signed-in", time = from.day_and_time(*until)));
+    }
     let items = method_list(from, change.labelled_factors(), origin.at);
     let mut content = Content {
         heading: title(change.kind()),

@@ -102,7 +102,7 @@ fn changes() -> [AccountChange; 33] {
         AccountChange::VaultUnlinked(key()),
         AccountChange::Created(Vec::new()),
         AccountChange::Created(vec![added_now(app()), added_now(factor(hotp::KIND))]),
-        AccountChange::SignedIn,
+        AccountChange::SignedIn { stays_until: None },
         AccountChange::CodesRenewed,
         AccountChange::RecoveryCodeUsed(1),
         AccountChange::AddressChanged(address()),

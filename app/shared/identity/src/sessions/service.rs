@@ -8,8 +8,8 @@ use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::metrics;
 use postern_core::model::{
-    BrowserId, EventKind, Network, Refusal, Session, SessionContext, SessionHandle, SessionKind, Timestamp,
-    TrustedBrowser, User, UserId,
+    BrowserId, EventKind, Network, Refusal, Session, SessionContext, SessionHandle, SessionKind, SessionOrigin,
+    Timestamp, User, UserId,
 };
 use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
 use postern_core::rules::level::Level;
@@ -75,7 +75,7 @@ impl SessionService {
         let user = entropy.id();
         let kind = SessionKind::Visitor;
         let ends_at = now + SESSION_LIFETIME;
-        Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 }
+        Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0, stays: false }
     }
 
     /// Loads the current user's record.
@@ -83,8 +83,17 @@ impl SessionService {
     /// # Errors
     /// Fails with [`Refusal::NoSession`] if the session has ended. Also fails if the record is unreadable.
     pub async fn load_user(&self, context: &SessionContext, now: Timestamp) -> Result<Option<(User, Revision)>> {
-        let stored = self.repository.load(context.session.user, now).await?;
-        check_session(context, stored.as_ref().map(|(user, _)| user), self.backend.settings.session_timeouts, now)?;
+        let timeouts = self.backend.settings.session_timeouts;
+        let mut stored = self.repository.load(context.session.user, now).await?;
+        check_session(context, stored.as_ref().map(|(user, _)| user), timeouts, now)?;
+        if let Some((user, _)) = &mut stored {
+            timeouts.remember(user, now);
+            // Somebody who has missed the deadline for a second factor cannot sign in, so they cannot stay either.
+            let has_lapsed = user.session_origin(context.session.handle).and_then(SessionOrigin::lapsed_at).is_some();
+            if has_lapsed && self.policy.has_missed_enrolment(user, now) {
+                return Err(Refusal::NoSession.into());
+            }
+        }
         Ok(stored)
     }
 
@@ -121,24 +130,32 @@ impl SessionService {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn touch(&self, context: &SessionContext) -> Result<Option<SessionState>> {
-        self.touch_as_of(context, context.generation()).await
+        // The session cookie outlives every lapse, so it counts as issued after all of them.
+        self.touch_as_of(context, context.generation(), context.session.expires_at).await
     }
 
     /// Like [`Self::touch`], but for a request that presents a credential derived from the session, such as a gate
     /// cookie.
     ///
     /// A session's *generation* is a counter that increases whenever the session gains privileges. Pass the generation
-    /// that the session had when the credential was issued.
+    /// that the session had when the credential was issued, and the time of issue.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended, or has revoked the credential.
-    pub async fn touch_as_of(&self, context: &SessionContext, generation: u32) -> Result<Option<SessionState>> {
+    pub async fn touch_as_of(
+        &self,
+        context: &SessionContext,
+        generation: u32,
+        issued_at: Timestamp,
+    ) -> Result<Option<SessionState>> {
         if !context.is_signed_in() {
             return Ok(None);
         }
         let now = self.backend.now();
         let (mut user, revision) = self.load_user(context, now).await?.ok_or(Refusal::NoSession)?;
-        if user.session_origin(context.session.handle).is_some_and(|origin| generation < origin.first_generation) {
+        let is_revoked =
+            |origin: &SessionOrigin| generation < origin.first_generation || origin.lapsed_at() > Some(issued_at);
+        if user.session_origin(context.session.handle).is_some_and(is_revoked) {
             return Err(Refusal::NoSession.into());
         }
 
@@ -147,7 +164,7 @@ impl SessionService {
         {
             // Renew the session's own record first, and only then update the time of last use in the account. In the
             // other order, a failure could leave the account listing a session whose record has already expired.
-            if let Some(id) = origin.id {
+            if let Some(id) = origin.id.filter(|_| origin.stay.is_none()) {
                 let expires_at = self.backend.settings.session_timeouts.expiry(&context.session, now);
                 let renewed = self.backend.session_records.renew(id, expires_at).await;
                 self.backend.check_last_use_write(renewed.map_err(InternalError::from))?;
@@ -180,15 +197,6 @@ impl SessionService {
         let user = self.repository.load_or_default(context.session.user, now).await?;
         let is_recent = user.last_proof_at(context.session.handle).is_some_and(|at| now < at + period);
         Ok(is_recent && is_superseded(context, &user))
-    }
-
-    /// Returns the account's trusted browsers whose trust has not expired. The list is empty for a visitor, and if
-    /// `session.trust_browser_for` is `never`.
-    pub fn trusted_browsers<'h>(&self, user: &'h User, now: Timestamp) -> Vec<&'h TrustedBrowser> {
-        let Some((account, ttl)) = user.account.as_ref().zip(self.backend.settings.trust_browser_for) else {
-            return Vec::new();
-        };
-        account.trusted_browsers.live(ttl, now).collect()
     }
 
     /// Ends the session at the user's request, and with it the OpenID Connect grants of this browser. For a visitor,

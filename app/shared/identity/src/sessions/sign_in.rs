@@ -8,8 +8,7 @@ use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::metrics;
 use postern_core::model::{
     ActionCounts, BrowserId, DeviceHandle, EmailAddress, FactorLevel, FormerAddress, OpenedApplications, PendingSignIn,
-    Proof, Refusal, Session, SessionContext, SessionEntry, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, User,
-    UserId,
+    Proof, Refusal, Session, SessionContext, SessionEntry, SessionKind, SessionOrigin, Stay, Timestamp, User, UserId,
 };
 use postern_core::rules::{SESSION_LIFETIME, limits};
 
@@ -32,8 +31,6 @@ pub struct NewAccountSession {
     pub device: SignInDevice,
     /// Whether this is a passkey-only sign-in.
     pub by_passkey: bool,
-    /// Whether to trust this browser, so that later sign-ins skip the second factor.
-    pub trusts_browser: bool,
     /// Whether a passkey is offered after this sign-in.
     pub offers_passkey: bool,
     /// The former email address to restore on sign-in.
@@ -43,15 +40,7 @@ pub struct NewAccountSession {
 impl NewAccountSession {
     /// Returns a session for a sign-in by email code, with or without a second factor.
     pub const fn new(entry: SessionEntry, epoch: u64, device: SignInDevice) -> Self {
-        Self {
-            entry,
-            epoch,
-            device,
-            by_passkey: false,
-            trusts_browser: false,
-            offers_passkey: false,
-            restored_address: None,
-        }
+        Self { entry, epoch, device, by_passkey: false, offers_passkey: false, restored_address: None }
     }
 
     /// Returns whether the session may still be opened. This is false if the sign-in has been revoked, if its device
@@ -150,14 +139,18 @@ impl SessionService {
         Ok((user, now))
     }
 
-    /// Returns a copy of `context` that is signed in to the given account.
+    /// Returns a copy of `context` that is signed in to the given account, and that stays signed in if `context` asks
+    /// for that.
     pub fn account_context(&self, context: &SessionContext, user: UserId, now: Timestamp) -> SessionContext {
+        let timeouts = self.backend.settings.session_timeouts;
+        let stay = timeouts.stay.filter(|_| context.session.stays);
         let session = Session {
             handle: context.session.handle,
             user,
             kind: SessionKind::Account,
             started_at: now,
-            expires_at: now + self.backend.settings.session_timeouts.max_lifetime,
+            expires_at: now + stay.unwrap_or(timeouts.max_lifetime),
+            stays: stay.is_some(),
             pending: None,
             // Increase the generation, so that session ids and gate cookies from before this sign-in stay invalid. The
             // session keeps its handle, and may have been signed in to the same account earlier.
@@ -224,20 +217,6 @@ impl SessionService {
         let Some(account) = &mut user.account else { return Ok(false) };
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
-        account.trusted_browsers.renew(&signed_in_context.browser.devices, device.id, device.handle, now);
-
-        if let Some(ttl) = self.backend.settings.trust_browser_for.filter(|_| new_session.trusts_browser) {
-            account.trusted_browsers.add(TrustedBrowser {
-                session: new_session.entry.handle,
-                device: device.id,
-                handle: Some(device.handle),
-                browser: signed_in_context.browser.name.clone(),
-                since: now,
-                last_used: now,
-                expires_at: now + ttl,
-            });
-        }
-
         Ok(account.renew_browser(&signed_in_context.browser.devices, device.id))
     }
 
@@ -288,7 +267,8 @@ pub fn restored_address(pending: &PendingSignIn, user: &User, now: Timestamp) ->
 
 /// Returns the start time, browser and network of a session, for the account's record.
 pub fn session_origin(signed_in_context: &SessionContext, device: DeviceHandle) -> SessionOrigin {
-    let at = signed_in_context.session.started_at;
+    let session = &signed_in_context.session;
+    let at = session.started_at;
     let browser = signed_in_context.browser.name.clone();
     let network = signed_in_context.network.to_string();
     SessionOrigin {
@@ -296,14 +276,14 @@ pub fn session_origin(signed_in_context: &SessionContext, device: DeviceHandle) 
         seen_at: at,
         browser,
         network,
-        is_trusted_browser: false,
+        stay: session.stays.then_some(Stay { until: session.expires_at, lapsed_at: None }),
         is_recovery: false,
         recovery_issuer: None,
         opened: OpenedApplications::default(),
         device,
-        generation: signed_in_context.session.generation,
+        generation: session.generation,
         id: signed_in_context.rotation.next_id(),
-        first_generation: signed_in_context.session.generation,
+        first_generation: session.generation,
         actions: ActionCounts::default(),
     }
 }

@@ -76,9 +76,6 @@ crate::settings! {
         pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
         /// When signed-in sessions end.
         pub session_timeouts: SessionTimeouts = session::section(),
-        /// How long a trusted browser can sign in with only an email code: 1d to 90d. Set it to `never` to turn trusted
-        /// browsers off.
-        pub trust_browser_for: Option<Duration> = setting("session.trust_browser_for", "30d", days_or_never(90)),
         /// Retention period of account activity: 1d to 3650d.
         pub activity_retention: Duration = setting("accounts.activity_retention", "90d", days(1..=3650)),
         /// Time after which an unused account is deleted: 1d to 3650d, or `never`.

@@ -6,8 +6,8 @@ use std::time::Duration;
 use postern_core::rules::SessionTimeouts;
 
 use super::error::ParseResult;
-use super::parse::duration_with_unit;
-use super::schema::{Field, Reader, setting};
+use super::parse::{days_or_never, duration_with_unit};
+use super::schema::{Field, Reader, optional, setting};
 use crate::settings;
 
 const IDLE_TIMEOUT: &str = "session.idle_timeout";
@@ -25,17 +25,22 @@ settings! {
         idle: Duration = setting(IDLE_TIMEOUT, &DEFAULT_IDLE_TIMEOUT, timeout),
         /// How long after sign-in a session ends, even if it is still in use: 5m to 30d.
         max_lifetime: Duration = setting(MAX_LIFETIME, &DEFAULT_MAX_LIFETIME, timeout),
+        /// How long a session lasts if the person chooses "Stay signed in": 1d to 90d. `never` removes that choice. The
+        /// default is 30d, or `never` if you have shortened `session.idle_timeout` or `session.max_lifetime`.
+        stay: Option<Option<Duration>> = optional("session.trust_browser_for", days_or_never(90)),
     }
 }
 
 pub(super) fn section() -> Field<SessionTimeouts> {
-    SessionSection::section().validate(|SessionSection { idle, max_lifetime }, reader| {
+    SessionSection::section().validate(|SessionSection { idle, max_lifetime, stay }, reader| {
         if self::max_lifetime(reader).is_some_and(|max_lifetime| idle > max_lifetime) {
             let idle = humantime::format_duration(idle);
             let max_lifetime = humantime::format_duration(max_lifetime);
             reader.error(IDLE_TIMEOUT, format!("{idle} exceeds {MAX_LIFETIME}, which is {max_lifetime}"));
         }
-        Some(SessionTimeouts { idle, max_lifetime })
+        let usual = SessionTimeouts::default();
+        let stay = stay.unwrap_or(usual.stay.filter(|_| idle >= usual.idle && max_lifetime >= usual.max_lifetime));
+        Some(SessionTimeouts { idle, max_lifetime, stay })
     })
 }
 

@@ -153,7 +153,8 @@ pub struct UserVerification<'a> {
 }
 
 impl<'a> UserVerification<'a> {
-    fn edit(&self, user: User, before: Derived, now: Timestamp) -> UserEdit<'a> {
+    fn edit(&self, mut user: User, before: Derived, now: Timestamp) -> UserEdit<'a> {
+        self.verifier.backend.settings.session_timeouts.remember(&mut user, now);
         let session = &self.request.context.session;
         UserEdit::of_session(session, user, before, self.verifier.editor.effects(session.user, now))
     }
@@ -302,13 +303,6 @@ impl VerificationContext for UserVerification<'_> {
             Some(new_session) => verifier.sessions.open(user, context, new_session, now)?,
             None => false,
         };
-        if *kind == recovery_codes::KIND
-            && let Some(account) = &mut user.account
-        {
-            // Stop trusting all browsers, because the use of a recovery code suggests that a device was lost or the
-            // codes were stolen.
-            account.trusted_browsers.clear();
-        }
 
         let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, level, now) };
         user.record_proof(handle, proof);
@@ -320,7 +314,7 @@ impl VerificationContext for UserVerification<'_> {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
         } else if is_new_browser {
-            effects.notify(user, context, &AccountChange::SignedIn)?;
+            effects.notify(user, context, &AccountChange::new_browser(context))?;
         } else if let Some(change) = enrolment {
             effects.notify(user, context, &change)?;
         }

@@ -64,6 +64,7 @@ error-session-expired = Ihre Sitzung ist abgelaufen
     .text = Eine Sitzung dauert { $lifetime }. Alles, was Sie darin eingerichtet haben, wurde im Portal gelöscht. Falls Sie einen Passkey oder App-Eintrag angelegt haben, bleibt er auf Ihrem Gerät, funktioniert aber nicht mehr. Löschen Sie den Passkey in Ihrem Passwortmanager oder in den Einstellungen Ihres Sicherheitsschlüssels und den Eintrag in Ihrer Authenticator-App.
 error-signed-out = Sie sind abgemeldet
     .text = Sitzungen enden nach { $idle } ohne Aktivität und spätestens nach { $lifetime }. Sie enden auch, wenn Sie sie in einem anderen Browser beenden oder die Methode entfernen, mit der Sie sich angemeldet haben.
+    .stay = Wenn Sie angemeldet bleiben wollten, endet die Sitzung stattdessen nach { $stay }.
 error-ended = Sie haben diese Sitzung beendet
     .text = Alles, was Sie darin eingerichtet haben, wurde im Portal gelöscht. Falls Sie einen Passkey oder App-Eintrag angelegt haben, bleibt er auf Ihrem Gerät, funktioniert aber nicht mehr. Löschen Sie den Passkey in Ihrem Passwortmanager oder in den Einstellungen Ihres Sicherheitsschlüssels und den Eintrag in Ihrer Authenticator-App.
 error-rate-limited = Zu viele Anfragen
@@ -213,12 +214,11 @@ sign-in-removed-passkey = Dieser Passkey wurde aus seinem Konto entfernt.
 
 ## Challenge
 
-challenge-trust-browser =
+stay-signed-in =
     { $count ->
-        [one] Diesem Browser einen Tag lang vertrauen
-       *[other] Diesem Browser { $count } Tage lang vertrauen
+        [one] In diesem Browser einen Tag lang angemeldet bleiben
+       *[other] In diesem Browser { $count } Tage lang angemeldet bleiben
     }
-challenge-trust-meaning = Zum Anmelden genügt in diesem Browser dann ein Code per E-Mail. Wählen Sie das nicht auf einem gemeinsam genutzten Gerät.
 
 ## Step-up
 

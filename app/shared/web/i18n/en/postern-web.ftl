@@ -64,6 +64,7 @@ error-session-expired = Your session has ended
     .text = A session lasts { $lifetime }. Everything you set up in it has been deleted from the portal. Any passkey or authenticator app entry that you added is still on your device, but no longer works. Delete the passkey in your password manager or your security key’s settings, and the entry in your authenticator app.
 error-signed-out = You are signed out
     .text = You are signed out automatically after { $idle } without activity, and after { $lifetime } at the latest. You are also signed out if you end this session from another device, or remove the method that you signed in with.
+    .stay = If you chose to stay signed in, the session ends after { $stay } instead.
 error-ended = You ended this session
     .text = Everything you set up in the session has been deleted from the portal. Any passkey or authenticator app entry that you added is still on your device, but no longer works. Delete the passkey in your password manager or your security key’s settings, and the entry in your authenticator app.
 error-rate-limited = Too many requests
@@ -213,12 +214,11 @@ sign-in-removed-passkey = This passkey was removed from its account.
 
 ## Challenge
 
-challenge-trust-browser =
+stay-signed-in =
     { $count ->
-        [one] Trust this browser for a day
-       *[other] Trust this browser for { $count } days
+        [one] Stay signed in on this browser for a day
+       *[other] Stay signed in on this browser for { $count } days
     }
-challenge-trust-meaning = An email code will then be enough to sign in from this browser. Don’t select this on a shared device.
 
 ## Step-up
 

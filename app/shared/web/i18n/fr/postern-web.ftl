@@ -64,6 +64,7 @@ error-session-expired = Votre session est terminée
     .text = Une session dure { $lifetime }. Tout ce que vous y avez configuré a été supprimé du portail. Si vous avez ajouté une clé d’accès ou une entrée dans une application, elle reste sur votre appareil mais ne fonctionne plus. Supprimez la clé d’accès dans votre gestionnaire de mots de passe ou les réglages de votre clé de sécurité, et l’entrée dans votre application d’authentification.
 error-signed-out = Votre session est fermée
     .text = Une session prend fin après { $idle } d’inactivité, et au plus tard après { $lifetime }. Elle prend aussi fin si vous la fermez depuis un autre navigateur ou supprimez la méthode utilisée pour vous connecter.
+    .stay = Si vous avez choisi de la garder ouverte, elle prend plutôt fin après { $stay }.
 error-ended = Vous avez fermé cette session
     .text = Tout ce que vous y avez configuré a été supprimé du portail. Si vous avez ajouté une clé d’accès ou une entrée dans une application, elle reste sur votre appareil mais ne fonctionne plus. Supprimez la clé d’accès dans votre gestionnaire de mots de passe ou les réglages de votre clé de sécurité, et l’entrée dans votre application d’authentification.
 error-rate-limited = Trop de requêtes
@@ -213,12 +214,11 @@ sign-in-removed-passkey = Cette clé d’accès a été supprimée de son compte
 
 ## Challenge
 
-challenge-trust-browser =
+stay-signed-in =
     { $count ->
-        [one] Faire confiance à ce navigateur pendant un jour
-       *[other] Faire confiance à ce navigateur pendant { $count } jours
+        [one] Garder ma session ouverte dans ce navigateur pendant un jour
+       *[other] Garder ma session ouverte dans ce navigateur pendant { $count } jours
     }
-challenge-trust-meaning = Un code par e-mail suffira alors pour vous connecter depuis ce navigateur. Ne cochez pas cette case sur un appareil partagé.
 
 ## Step-up
 

@@ -63,11 +63,17 @@ impl HostCookie {
     }
 }
 
-/// Returns a cookie with `HttpOnly`, `SameSite=Lax` and `Path=/`.
-pub fn build(name: impl Into<String>, value: String, max_age: Duration, secure: bool) -> Cookie<'static> {
-    let max_age = max_age.try_into().unwrap_or(time::Duration::MAX);
+/// Returns a cookie with `HttpOnly`, `SameSite=Lax` and `Path=/`. Without a `max_age`, it ends with the browser.
+pub fn build(
+    name: impl Into<String>,
+    value: String,
+    max_age: impl Into<Option<Duration>>,
+    secure: bool,
+) -> Cookie<'static> {
     let cookie = Cookie::build((name.into(), value)).http_only(true).same_site(SameSite::Lax);
-    cookie.secure(secure).path("/").max_age(max_age).build()
+    let mut cookie = cookie.secure(secure).path("/").build();
+    cookie.set_max_age(max_age.into().map(|age| age.try_into().unwrap_or(time::Duration::MAX)));
+    cookie
 }
 
 /// Appends a `Set-Cookie` header.

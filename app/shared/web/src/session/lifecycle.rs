@@ -142,11 +142,15 @@ impl SessionLoader {
         Ok(rotated_at.is_some_and(|at| at.abs_diff(self.backend.now()) < ROTATION_GRACE))
     }
 
-    fn cookie_max_age(&self) -> Duration {
-        self.backend.settings.session_timeouts.max_lifetime.max(SESSION_LIFETIME) + COOKIE_MARGIN
+    /// Returns how long the browser keeps the cookie of `session`, or `None` for as long as it is open. A visitor's
+    /// cookie is kept, because a phone may discard the tab while its owner fetches a code.
+    fn cookie_max_age(&self, session: &Session) -> Option<Duration> {
+        let is_kept = session.stays || session.kind == SessionKind::Visitor;
+        let longest = self.backend.settings.session_timeouts.max_lifetime.max(SESSION_LIFETIME);
+        is_kept.then(|| self.backend.now().until(session.expires_at).max(longest) + COOKIE_MARGIN)
     }
 
-    fn cookie(&self, value: String, max_age: Duration) -> Cookie<'static> {
+    fn cookie(&self, value: String, max_age: Option<Duration>) -> Cookie<'static> {
         cookies::build(cookies::session_name(&self.backend.origin()), value, max_age, self.backend.is_https())
     }
 }
@@ -406,7 +410,7 @@ impl SessionControl {
         if let Some(id) = stored.id()
             && sessions.repository.remove(&id).await.map_err(to_internal_error)?
         {
-            self.0.state.lock().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
+            self.0.state.lock().cookies.push(sessions.cookie(String::new(), Some(Duration::ZERO)));
         }
         Ok(())
     }
@@ -448,11 +452,12 @@ impl SessionControl {
     pub async fn commit(self, response: &mut HeaderMap) -> Result<(), InternalError> {
         let State { session, cookies, is_being_rotated, is_read_only, clears_storage, .. } =
             std::mem::take(&mut *self.0.state.lock());
+        let max_age = session.as_ref().and_then(|session| self.0.sessions.cookie_max_age(session));
         let new_id = match session {
             Some(session) if !is_being_rotated => self.save(session, is_read_only).await?,
             _ => None,
         };
-        let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), self.0.sessions.cookie_max_age()));
+        let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), max_age));
         for cookie in cookies.iter().chain(&session_cookie) {
             cookies::set(response, cookie);
         }

@@ -94,8 +94,6 @@ pub struct ChallengeRequest<'a> {
     pub has_alternatives: bool,
     /// Whether the challenge belongs to a sign-in rather than a step-up.
     pub is_sign_in: bool,
-    /// Duration of the "trust this browser" option in days. `None` hides the option.
-    pub trust_days: Option<u64>,
 }
 
 impl ChallengeRequest<'_> {

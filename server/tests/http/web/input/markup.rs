@@ -106,7 +106,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 34] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 35] = [
+const BUTTON_ONLY_FORMS: [&str; 34] = [
     "/forms/account/keep/another",
     "/forms/account/keep/resend",
     "/forms/account/keep/skip",
@@ -121,7 +121,6 @@ const BUTTON_ONLY_FORMS: [&str; 35] = [
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
     "/forms/account/remove-app-password",
-    "/forms/account/distrust",
     "/forms/account/unlock-application",
     "/forms/api-keys/keep",
     "/forms/api-keys/options",

@@ -185,7 +185,7 @@ const NOTHING_TO_KEEP: &[&str] = &[
     "/not-me/restore", "/forms/recover", "/account/add", "/add/device", "/add/soon", "/step-up/email", "/step-up/totp",
     "/step-up/hotp", "/step-up/recovery", "/step-up/security-key",
     // Buttons
-    "/resend", "/another", "/remove", "/delete", "/start-over", "/confirm", "/dismiss-suggestion", "/distrust",
+    "/resend", "/another", "/remove", "/delete", "/start-over", "/confirm", "/dismiss-suggestion",
     "/end-others", "/export", "/account/totp/begin", "/account/hotp/begin", "/keep-codes", "/keep-factor", "/keep/skip",
     "/recovery-codes", "/remove-app-password", "/sign-out-device", "/unlock-application", "/resume", "/suspend",
     "/remove-icon", "/remove-previous-secret", "/replace-secret", "/rotate-keys", "/directory/link", "/directory/run",
@@ -336,9 +336,7 @@ async fn sign_in_forms(journey: &mut Journey) {
             }
         };
         let (page, form) = (format!("/sign-in?with={kind}"), format!("/forms/sign-in/{kind}"));
-        journey
-            .complete(&mut browser, case(&page, &form, &[("trust", "yes"), (field, &answer)], (field, &wrong)))
-            .await;
+        journey.complete(&mut browser, case(&page, &form, &[(field, &answer)], (field, &wrong))).await;
     }
 
     // A passkey that is added after signing in with a code waits for the approval of the first one.

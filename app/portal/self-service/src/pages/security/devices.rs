@@ -1,9 +1,9 @@
-//! The security page's sections on devices, trusted browsers, app passwords and admin tokens, and their forms.
+//! The security page's sections on devices, app passwords and admin tokens, and their forms.
 
 use postern_applications::Catalog;
-use postern_core::model::{AdminToken, AppPassword, DeviceHandle, TrustedBrowser};
+use postern_core::model::{AdminToken, AppPassword, DeviceHandle};
 use postern_identity::Device;
-use postern_web::ui::activity::{browser_heading, browser_icon, method_used};
+use postern_web::ui::activity::method_used;
 use postern_web::ui::activity::{device_heading, device_icon};
 use postern_web::ui::prelude::*;
 
@@ -17,7 +17,6 @@ use crate::service::Accounts;
 pub fn routes() -> Router<AccountPages> {
     Router::new()
         .merge(form::<SignOutDevice>(PAGE).summary(summarize_sign_out_device))
-        .merge(form::<RevokeTrust>(PAGE))
         .merge(form::<RemoveAppPassword>(PAGE).summary(summarize_remove_app_password))
 }
 
@@ -39,18 +38,6 @@ async fn summarize_sign_out_device(me: SignedIn, form: SignOutDevice) -> UiResul
     let device = format!("{}, {}", device_heading(device), t!("account-from", network = &device.network));
     let summary = ActionSummary::new(t!("step-up-action-sign-out-device"));
     Ok(summary.detail(t!("step-up-device"), device))
-}
-
-/// Revokes one trusted browser, or all of them if `browser` is empty.
-#[server(prefix = "/forms", endpoint = "account/distrust", protocol = HtmlForm<Accounts>)]
-async fn revoke_trust(browser: Text) -> UiResult {
-    let me: SignedIn = extract().await?;
-    let accounts = RevokeTrust::state();
-
-    if let Ok(browser) = browser.optional().map(str::parse).transpose() {
-        accounts.revoke_browser_trust(&me.account, browser).await?;
-    }
-    Ok(AccountOutcome::TrustRevoked.redirect())
 }
 
 #[server(prefix = "/forms", endpoint = "account/remove-app-password", protocol = HtmlForm<Accounts>)]
@@ -78,7 +65,6 @@ pub struct Access {
     /// When the current session ends unless it is used again.
     pub expires_at: Timestamp,
     pub devices: Vec<Device>,
-    pub trusted: Vec<TrustedBrowser>,
     pub app_passwords: Vec<ListedAppPassword>,
     /// Whether there are applications that an app password could open.
     pub offers_app_passwords: bool,
@@ -96,22 +82,17 @@ pub fn list_app_passwords(catalog: &Catalog, passwords: &[AppPassword]) -> Vec<L
 
 #[component]
 pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
-    let Access { current, expires_at, mut devices, mut trusted, app_passwords, offers_app_passwords } = access;
-    let revoke_all = (trusted.len() > 1).then(|| {
-        view! { <ButtonForm repeatable=true action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
-    });
+    let Access { current, expires_at, mut devices, app_passwords, offers_app_passwords } = access;
     let create = offers_app_passwords.then(|| {
         view! { <ButtonLink label=t!("app-password-create") href=Page::NEW_APP_PASSWORD.path() kind=Kind::Outlined /> }
     });
 
     devices.sort_by_key(|device| Some(device.handle) != current);
-    let mut rows = Vec::new();
-    for device in devices {
-        let trust = trusted.extract_if(.., |browser| browser.handle == Some(device.handle)).next();
+    let row = |device: Device| {
         let is_current = Some(device.handle) == current;
-        rows.push(device_row(device, is_current.then_some(expires_at), trust.as_ref(), now));
-    }
-    rows.extend(trusted.iter().map(|browser| trusted_row(browser, now)));
+        device_row(device, is_current.then_some(expires_at), now)
+    };
+    let mut rows: Vec<_> = devices.into_iter().map(row).collect();
     rows.extend(app_passwords.into_iter().map(|password| app_password_row(password, now)));
 
     view! {
@@ -119,7 +100,6 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
             <ul class="items">{rows}</ul>
             <div class="topic-actions">
                 {create}
-                {revoke_all}
                 <ButtonLink label=t!("account-end-others") href=paths::END_SESSIONS.path() kind=Kind::Danger />
             </div>
         </Topic>
@@ -128,24 +108,19 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
 
 /// Renders a row for a device that is signed in. The row of the current device shows when its session ends. The rows of
 /// other devices have a button to sign them out.
-pub fn device_row(
-    device: Device,
-    current_until: Option<Timestamp>,
-    trust: Option<&TrustedBrowser>,
-    now: Timestamp,
-) -> AnyView {
+pub fn device_row(device: Device, current_until: Option<Timestamp>, now: Timestamp) -> AnyView {
     let is_current = current_until.is_some();
     let name = device_heading(&device);
     let icon = device_icon(&device);
-    let mut badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
-    badges.extend(trust.map(|_| badge(t!("account-trusted"))));
+    let badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
 
     let active = match current_until {
-        Some(at) => embed(&t!("account-session-ends", time = SLOT), view! { <TimeOfDay at /> }),
-        None => embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now),
+        Some(_) if device.stays_until.is_some() => None,
+        Some(at) => Some(embed(&t!("account-session-ends", time = SLOT), view! { <TimeOfDay at /> })),
+        None => Some(embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now)),
     };
-    let mut facts = vec![active, device.network.clone().into_any()];
-    facts.extend(trust.map(trusted_until));
+    let stays = device.stays_until.map(|until| embed_date(&t!("account-stays-signed-in", time = SLOT), until));
+    let facts: Vec<_> = active.into_iter().chain(stays).chain([device.network.clone().into_any()]).collect();
 
     let sign_out = (!is_current).then(|| {
         let hidden = vec![(field!(SignOutDevice.device), device.handle.to_string())];
@@ -156,36 +131,10 @@ pub fn device_row(
     view! {
         <li class="item">
             <ItemLabel icon name badges facts applications=device.applications />
-            <div class="item-actions">{trust.map(revoke_trust_form)}{sign_out}</div>
+            <div class="item-actions">{sign_out}</div>
         </li>
     }
     .into_any()
-}
-
-/// Renders a trusted browser that is not signed in.
-fn trusted_row(trusted: &TrustedBrowser, now: Timestamp) -> AnyView {
-    let icon = browser_icon(&trusted.browser);
-    let name = browser_heading(&trusted.browser);
-    let facts =
-        vec![embed_time(&t!("account-last-active", time = SLOT), trusted.last_used, now), trusted_until(trusted)];
-    view! {
-        <li class="item">
-            <ItemLabel icon name badges=vec![badge(t!("account-trusted"))] facts />
-            <div class="item-actions">{revoke_trust_form(trusted)}</div>
-        </li>
-    }
-    .into_any()
-}
-
-fn trusted_until(trusted: &TrustedBrowser) -> AnyView {
-    embed_date(&t!("account-trusted-until", time = SLOT), trusted.expires_at)
-}
-
-fn revoke_trust_form(trusted: &TrustedBrowser) -> AnyView {
-    let hidden = vec![(field!(RevokeTrust.browser), trusted.session.to_string())];
-    let described = t!("account-revoke-trust-label", browser = browser_heading(&trusted.browser));
-    view! { <ButtonForm repeatable=true action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Outlined hidden described /> }
-        .into_any()
 }
 
 pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppPassword, now: Timestamp) -> AnyView {

@@ -5,7 +5,7 @@ mod methods;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{is_second_factor, passkey, recovery_codes};
+use postern_core::factor::{email_code, is_second_factor, passkey, recovery_codes};
 use postern_core::model::{AdminToken, FactorLevel};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_sign_in::factors::passkey::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, ScriptNotes};
@@ -91,7 +91,8 @@ pub enum SignInMethod {
     PasskeyAsSecondFactor,
     Code,
     RecoveryCode,
-    TrustedBrowser,
+    /// The session has verified nothing since the ordinary timeouts passed.
+    Remembered,
     Email,
 }
 
@@ -99,8 +100,13 @@ impl SignInMethod {
     fn of(state: &SessionState) -> Self {
         let user = state.user();
         let proofs = user.proofs(state.session.handle);
-        let mut verified = proofs.iter().filter_map(|proof| user.factor(proof.factor));
-        if proofs.iter().any(|proof| proof.is_passkey_sign_in) {
+        let current = proofs.iter().filter(|proof| !proof.is_remembered);
+        let mut verified = current.clone().filter_map(|proof| user.factor(proof.factor));
+        if proofs.iter().any(|proof| proof.is_remembered)
+            && verified.clone().all(|factor| factor.kind == email_code::KIND)
+        {
+            Self::Remembered
+        } else if current.clone().any(|proof| proof.is_passkey_sign_in) {
             Self::Passkey
         } else if verified.clone().any(|factor| factor.kind == passkey::KIND) {
             Self::PasskeyAsSecondFactor
@@ -108,8 +114,6 @@ impl SignInMethod {
             Self::Code
         } else if verified.any(|factor| factor.kind == recovery_codes::KIND) {
             Self::RecoveryCode
-        } else if user.session_origin(state.session.handle).is_some_and(|origin| origin.is_trusted_browser) {
-            Self::TrustedBrowser
         } else {
             Self::Email
         }
@@ -123,7 +127,7 @@ impl SignInMethod {
             Self::PasskeyAsSecondFactor => t!("security-session", "key"),
             Self::Code => t!("security-session", "code"),
             Self::RecoveryCode => t!("security-session", "recovery-code"),
-            Self::TrustedBrowser => t!("security-session", "trusted"),
+            Self::Remembered => t!("security-session", "remembered"),
             Self::Email => t!("security-session"),
         }
     }
@@ -159,7 +163,6 @@ async fn load_page(Enrolled(me): Enrolled, State(accounts): State<Accounts>) -> 
             current: state.device(),
             expires_at: state.expires_at(),
             devices: accounts.devices(state).await?,
-            trusted: accounts.trusted_browsers(state).into_iter().cloned().collect(),
             app_passwords: list_app_passwords(&accounts.registry.last_known(), &account.organisation.app_passwords),
             offers_app_passwords: accounts.registry.last_known().takes_app_passwords(),
         },

@@ -19,7 +19,7 @@ pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Messa
 
     let hint = code_hint(&answer);
     let panel = hooks().and_then(|hooks| hooks.authenticator_panel(&request.choice.kind));
-    let [code, trust] = ["code", "trust"].map(|name| FormField::of(&request.action, name));
+    let code = FormField::of(&request.action, "code");
     let field = view! {
         <CodeField field=code label=label autofocus=true hint=hint>
             <Submit label=t!("challenge-verify") />
@@ -27,7 +27,6 @@ pub fn challenge_form(request: ChallengeRequest<'_>, label: String, wrong: Messa
     };
     let form = view! {
         <PostForm action=request.action>
-            <TrustBrowser field=trust days=request.trust_days />
             {with_demo_panel(field, panel)}
         </PostForm>
     };

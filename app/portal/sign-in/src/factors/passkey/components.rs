@@ -35,10 +35,8 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         <ScriptNotes note origin=request.origin unsupported />
     };
 
-    let trust = FormField::of(&request.action, "trust");
     let form = view! {
         <CeremonyForm action=request.action options=request.key_options ceremony="get" credential=request.credential>
-            <TrustBrowser field=trust days=request.trust_days />
             <Submit label=t!("webauthn-challenge") icon=IconName::Key />
         </CeremonyForm>
     };
@@ -63,6 +61,7 @@ pub fn passkey_form(
     };
     let form = view! {
         <CeremonyForm action options="/api/v1/passkeys/authentication" ceremony="get" autofill=true>
+            <input type="hidden" name="stay" value="" />
             <Submit label=t!("webauthn-passkey") icon=IconName::Key />
         </CeremonyForm>
     };

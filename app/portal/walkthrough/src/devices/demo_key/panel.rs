@@ -29,7 +29,7 @@ async fn sign_in_with_key() -> UiResult {
     let visitor: Visitor = extract().await?;
     let KeyForms { sign_in, demo_key } = SignInWithKey::state();
     let assertion = demo_key.answer_sign_in(&visitor.context).await?;
-    Box::pin(answer_sign_in(&visitor, &sign_in, &FactorAnswer::new(KIND, assertion), false)).await
+    Box::pin(answer_sign_in(&visitor, &sign_in, &FactorAnswer::new(KIND, assertion))).await
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/demo-key", protocol = HtmlForm<KeyForms>)]

@@ -55,10 +55,6 @@ pub struct OrganisationData {
     /// Whether the account has ever authorised an application with OpenID Connect.
     #[serde(default)]
     pub has_grants: bool,
-    /// A counter that is incremented to invalidate certain OpenID Connect grants: those from sign-ins in a trusted
-    /// browser, which skipped the second factor.
-    #[serde(default)]
-    pub trust_epoch: u64,
     /// The signed-out devices whose grants have yet to be deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub signed_out_devices: Vec<DeviceHandle>,
@@ -90,7 +86,6 @@ impl OrganisationData {
             radius_failures: RadiusFailures::default(),
             help_desk_unlocks: RecentUnlocks::default(),
             has_grants: false,
-            trust_epoch: 0,
             signed_out_devices: Vec::new(),
         }
     }
@@ -158,7 +153,7 @@ impl OrganisationData {
     }
 
     /// Revokes what depended on the `removed` factors. Admin tokens that they authorised are revoked, and the owner's
-    /// confirmations of them as console passkeys are dropped. All OpenID Connect grants from trusted browsers end too.
+    /// confirmations of them as console passkeys are dropped.
     ///
     /// The levels of the app passwords are also lowered to `max_level`, which is the highest level that the account can
     /// still reach.
@@ -170,7 +165,6 @@ impl OrganisationData {
             grant.owner_confirmations.retain(|confirmation| !removed.contains(&confirmation.key));
         }
 
-        self.trust_epoch += 1;
         for level in self.app_passwords.iter_mut().flat_map(|password| password.levels.values_mut()) {
             *level = max_level.min(*level);
         }
@@ -231,7 +225,6 @@ mod tests {
             // These fields hold or validate credentials.
             role: _,
             hardware_tokens: _,
-            trust_epoch: _,
             signed_out_devices: _,
             app_passwords: _,
             // These fields neither hold nor validate credentials.

@@ -6,6 +6,7 @@ use postern_core::model::pasted_text::MAX_PASTED_CHARS;
 use super::note::REFUSAL_ID;
 use super::text::with_addresses;
 use crate::ui::FormField;
+use crate::ui::site::Site;
 
 /// An input for a one-time code. It accepts more characters than a code has, because people may paste a code together
 /// with the text around it.
@@ -295,24 +296,25 @@ pub fn RadioButtons(
     view! { <fieldset><legend>{legend}</legend><div class="choices">{buttons}</div></fieldset> }.into_any()
 }
 
-/// The "trust this browser" checkbox. Renders nothing if `days` is `None`. Put it above the code field, because a USB
-/// token presses Enter after its code and so submits the form at once.
+/// The box "Stay signed in". Renders nothing if the operator has turned that off.
 #[component]
-pub fn TrustBrowser(
+pub fn StaySignedIn(
     /// The checkbox's field.
     field: FormField,
-    /// For how many days the browser would be trusted.
-    days: Option<u64>,
+    /// The id of its form, if the box stands outside that form.
+    #[prop(optional)]
+    form: Option<&'static str>,
+    /// Whether the box is checked before anything has been entered.
+    #[prop(optional)]
+    checked: bool,
 ) -> impl IntoView {
-    days.map(|days| {
-        view! {
-            <Tick field class="tick trust">
-                <span class="tick-words">
-                    <span>{t!("challenge-trust-browser", count = days)}</span>
-                    <span class="quiet small">{t!("challenge-trust-meaning")}</span>
-                </span>
-            </Tick>
-        }
+    let days = use_context::<Site>()?.session_timeouts().stay?.as_secs() / (24 * 60 * 60);
+    let checked = field.is_checked("yes", checked);
+    Some(view! {
+        <label class="tick stay">
+            <input type="checkbox" name=field value="yes" form=form checked=checked />
+            {t!("stay-signed-in", count = days)}
+        </label>
     })
 }
 

@@ -129,13 +129,16 @@ pub fn PostForm(
     /// Whether the browser checks the fields before it submits them.
     #[prop(optional)]
     validated_by: ValidatedBy,
+    /// The id by which a field outside the form refers to it.
+    #[prop(optional)]
+    id: Option<&'static str>,
     children: Children,
 ) -> impl IntoView {
     let novalidate = validated_by == ValidatedBy::Server;
     let enctype = multipart.then_some("multipart/form-data");
     let action = with_return_address(&action);
     view! {
-        <form method="post" action=action class=class enctype=enctype novalidate=novalidate target=new_tab.then_some("_blank")>
+        <form method="post" id=id action=action class=class enctype=enctype novalidate=novalidate target=new_tab.then_some("_blank")>
             {(!repeatable).then(submission_token)}
             {children()}
         </form>

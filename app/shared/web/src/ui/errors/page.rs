@@ -85,7 +85,12 @@ impl ErrorPage {
             Self::SignedOut => {
                 let idle = time::timeout(timeouts.idle);
                 let lifetime = time::timeout(timeouts.max_lifetime);
-                message!("error-signed-out", idle = idle, lifetime = lifetime)
+                let mut message = message!("error-signed-out", idle = idle, lifetime = lifetime);
+                if let Some(stay) = timeouts.stay {
+                    message.text =
+                        format!("{} {}", message.text, t!("error-signed-out", "stay", stay = time::period(stay)));
+                }
+                message
             }
             Self::Ended => message!("error-ended"),
             Self::RateLimited { .. } | Self::TooManySessions { .. } => message!("error-rate-limited"),

@@ -135,6 +135,21 @@ pub async fn navigate(app: &TestApp, browser: &Browser, address: &str) -> TestRe
     response
 }
 
+pub async fn ask_forward_auth(app: &TestApp, url: &str, cookie: &str) -> TestResponse {
+    let request = auth_request(app, &app.browser(), ProxyFamily::Forwarded, "GET", url);
+    send(request.header("accept", "text/html").header("cookie", cookie)).await
+}
+
+/// Goes through the exchange, and returns the gate cookie as `name=value`.
+pub async fn fetch_gate_cookie(app: &TestApp, browser: &mut Browser, url: &str) -> String {
+    let cookie_of = |response: &TestResponse| response.cookies()[0].split(';').next().expect("a cookie").to_owned();
+
+    let redirect = ask_forward_auth(app, url, "other=1").await;
+    let page = browser.get(&portal_path(&redirect)).await;
+    let exchange = page.location().or_else(|| page.attribute("main a", "href")).expect("a way back");
+    cookie_of(&ask_forward_auth(app, &exchange, &cookie_of(&redirect)).await)
+}
+
 /// Returns the portal path that the response redirects to.
 #[track_caller]
 pub fn portal_path(response: &TestResponse) -> String {

@@ -6,8 +6,8 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::Phone;
 use testkit::account::{
-    ADA, GRACE, Owner, codes_sent_to, forms, pass_email_step, pass_email_step_on, pass_totp_step, pending_sign_in,
-    signed_in, wait_for_code,
+    ADA, GRACE, Owner, codes_sent_to, forms, pass_email_step_on, pass_totp_step, pending_sign_in, signed_in,
+    wait_for_code,
 };
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
@@ -27,17 +27,6 @@ pub async fn verify_key(browser: &mut Browser, path: &str, key: &mut Authenticat
     let options = browser.api_post(path, json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});
     browser.api(Method::PUT, path, assertion).await.expect(200);
-}
-
-/// Returns a trusted browser in which Ada has signed in with only an email code.
-async fn trusted_browser(app: &TestApp, owner: &Owner) -> Browser {
-    app.advance(60);
-    let mut browser = pending_sign_in(app, ADA).await;
-    browser.post_form(forms::TOTP, &[("code", &owner.next_code(app)), ("trust", "yes")]).await;
-    browser.post_form(forms::SIGN_OUT, &[]).await;
-    app.advance(721);
-    pass_email_step(app, &mut browser, ADA).await.page(200, "Your applications");
-    browser
 }
 
 #[tokio::test]
@@ -134,33 +123,22 @@ async fn key_that_is_not_approved_is_not_reported_as_a_key() {
 }
 
 #[tokio::test]
-async fn trusted_browser_has_level_2_but_is_neither_mfa_nor_fresh() {
+async fn remembered_session_reports_its_real_sign_in_and_is_not_fresh() {
     let app = TestApp::open(Backend::Embedded).await;
     let client = Client::register(&app, ApplicationFields { level: Some(2), ..settings("Wiki") }).await;
     let owner = Owner::sign_up(&app, ADA).await;
-    let mut browser = trusted_browser(&app, &owner).await;
-    let tokens = client.sign_in(&mut browser, &[]).await;
-    assert_eq!(authentication(&tokens), json!([LEVELS[1], ["otp"], app.unix_time()]));
+    let mut browser = owner.sign_in_and_stay(&app, ADA).await;
+    let signed_in = json!([LEVELS[1], ["mfa", "otp"], app.unix_time()]);
+    app.advance(24 * 3_600);
+
+    for request in [&[SILENT][..], &[("max_age", "172800")]] {
+        assert_eq!(authentication(&client.sign_in(&mut browser, request).await), signed_in);
+    }
+    assert!(client.authorize(&mut browser, &[("prompt", "login")]).await.has_form(forms::STEP_UP));
 
     let page = client.authorize(&mut browser, &[("max_age", "600")]).await;
     let back = browser.submit(&page, forms::STEP_UP, &[("code", &owner.next_code(&app))]).await;
     assert_eq!(authentication(&client.finish(&back).await), json!([LEVELS[1], ["mfa", "otp"], app.unix_time()]));
-}
-
-#[tokio::test]
-async fn tokens_of_a_trusted_browser_end_with_the_last_second_factor() {
-    let app = TestApp::open(Backend::Embedded).await;
-    let client = Client::register(&app, settings("Wiki")).await;
-    let mut owner = Owner::sign_up(&app, ADA).await;
-    // The session that removes the factor stays, so only its lower level can end the grant.
-    owner.browser = trusted_browser(&app, &owner).await;
-
-    let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
-    assert_eq!(tokens.claims["acr"], LEVELS[1]);
-
-    owner.refresh(&app).await;
-    owner.browser.api_delete("/totp").await.expect(204);
-    client.assert_revoked(&tokens).await;
 }
 
 #[tokio::test]

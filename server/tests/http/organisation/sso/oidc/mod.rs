@@ -7,7 +7,7 @@ mod holes;
 mod introspection;
 mod keys;
 mod leavers;
-mod levels;
+pub mod levels;
 mod native;
 mod protocol;
 mod refresh;
