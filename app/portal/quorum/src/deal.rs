@@ -1,5 +1,6 @@
 //! Splits a secret into shares for custodians.
 
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::Secret;
 use postern_core::model::typed_text::{NameError, display_name};
 use postern_core::port::Entropy;
@@ -9,7 +10,6 @@ use super::drill::DrillKey;
 use super::error::QuorumRefusal;
 use super::recipient::parse_recipients;
 use super::shamir;
-use super::shared_secret::SharedSecret;
 
 /// The maximum length of a custodian's name, in characters.
 pub(super) const MAX_NAME_CHARS: usize = 60;

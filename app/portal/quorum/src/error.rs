@@ -1,10 +1,10 @@
 //! Quorum error types.
 
 use postern_core::engine;
+use postern_core::factor::shared_secret::SecretError;
 use postern_core::model::Timestamp;
 
 use super::share::ShareError;
-use super::shared_secret::SecretError;
 
 /// Why a quorum operation was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -12,7 +12,7 @@
 //!
 //! | Module | Contents |
 //! |---|---|
-//! | `share`, `shared_secret`, `pasted`, `recipient` | formats of shares, secrets and public keys |
+//! | `share`, `payload`, `pasted`, `recipient` | formats of shares, secrets and public keys |
 //! | `shamir`, `search` | secret sharing, and finding forged shares |
 //! | `deal`, `drill` | creating shares, and proving that a custodian still has their share |
 //! | `records` | the stored session, and the rules for accepting shares into it |
@@ -39,6 +39,7 @@ mod pages;
 mod participant;
 mod pasted;
 mod paths;
+mod payload;
 mod recipient;
 mod records;
 mod response;
@@ -46,7 +47,6 @@ mod search;
 mod service;
 mod shamir;
 mod share;
-mod shared_secret;
 mod tables;
 
 pub use deal::{Deal, ShareSet, share_file_name};
@@ -61,7 +61,6 @@ pub use service::{
     MAX_SHARES, NewQuorumSession, Quorum, QuorumSessionRequest, RedealRequest, ShareStatus, SubmittedShare,
 };
 pub use share::Share;
-pub use shared_secret::SharedSecret;
 
 use axum::Router;
 use postern_web::api::ApiRouter;

@@ -11,6 +11,7 @@ use std::str::FromStr;
 use age::x25519::{Identity, Recipient};
 use itertools::Itertools as _;
 use postern_core::engine::InternalError;
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::typed_text::token_chars;
 use postern_core::model::{Secret, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -26,7 +27,6 @@ use super::response::{Declines, Responder, Response, ResponseKind};
 use super::search::{self, Candidate};
 use super::shamir;
 use super::share::{Group, Share, ShareError};
-use super::shared_secret::SharedSecret;
 
 /// How many encrypted shares from one IP network can wait in a session until the requester's private key decrypts them.
 const MAX_WAITING_PER_NETWORK: usize = 3;

@@ -5,10 +5,10 @@
 use std::collections::BTreeSet;
 
 use itertools::Itertools as _;
+use postern_core::factor::shared_secret::SharedSecret;
 
 use super::shamir::{self, CombineError};
 use super::share::{Group, Share};
-use super::shared_secret::SharedSecret;
 
 /// Limits the CPU time that the search for genuine shares may use, in arbitrary units of work. Trying one subset of `n`
 /// shares costs `n²` units.

@@ -2,11 +2,12 @@
 //! QR codes; not AES's 0x11b). Each secret byte is `f(0)` for a random polynomial `f`; a share holds `f(index)`.
 
 use blahaj::Sharks;
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::Secret;
 use zeroize::Zeroizing;
 
+use super::payload::{commitment, from_payload, to_payload};
 use super::share::{Group, Share};
-use super::shared_secret::{SharedSecret, commitment};
 
 /// The reason why shares cannot be combined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -25,7 +26,7 @@ pub fn split(
     id: [u8; 16],
     salt: &[u8; 16],
 ) -> Vec<Share> {
-    let payload = secret.payload(salt);
+    let payload = to_payload(secret, salt);
     let group = Group { id, threshold, size, commitment: commitment(&payload), purpose: purpose.to_owned() };
     let parts = Sharks(threshold).dealer(&payload).take(size.into());
     parts
@@ -61,7 +62,7 @@ pub fn combine(group: &Group, shares: &[Share]) -> Result<SharedSecret, CombineE
     if commitment(&payload) != group.commitment {
         return Err(CombineError::Forged);
     }
-    SharedSecret::from_payload(&payload).ok_or(CombineError::Forged)
+    from_payload(&payload).ok_or(CombineError::Forged)
 }
 
 #[cfg(test)]
@@ -169,12 +170,12 @@ mod tests {
         };
         let payload: Vec<u8> = (0..length).map(byte).collect();
 
-        assert_eq!(payload, *secret().payload(&[6; 16]));
+        assert_eq!(payload, *to_payload(&secret(), &[6; 16]));
     }
 
     #[test]
     fn secret_is_recovered_from_shares_made_by_reference_implementation() {
-        let payload = secret().payload(&[6; 16]);
+        let payload = to_payload(&secret(), &[6; 16]);
         let group =
             Group { id: [5; 16], threshold: 3, size: 5, commitment: commitment(&payload), purpose: String::new() };
         let share = |index: u8| {

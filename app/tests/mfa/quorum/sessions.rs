@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::Secret;
-use postern_quorum::{NewQuorumSession, QuorumRefusal, SessionId, ShareStatus, SharedSecret, SubmittedShare};
+use postern_quorum::{NewQuorumSession, QuorumRefusal, SessionId, ShareStatus, SubmittedShare};
 
 use super::setup::HOUR;
 use crate::harness::{ResultExt, TestApp, network};

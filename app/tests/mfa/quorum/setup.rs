@@ -1,9 +1,10 @@
 //! Helpers that split a secret into shares, and submit those shares to quorum sessions.
 
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::Secret;
 use postern_quorum::{
     Deal, NewQuorumSession, QuorumRefusal, QuorumSessionRequest, ResponseKind, SessionId, ShareSet, ShareStatus,
-    SharedSecret, SubmittedShare,
+    SubmittedShare,
 };
 
 use crate::harness::{ResultExt, TestApp, network};

@@ -6,9 +6,10 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
-use postern_quorum::{Share, SharedSecret};
+use postern_quorum::Share;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::process::{MASTER_KEY, Process};

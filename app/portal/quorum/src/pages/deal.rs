@@ -2,6 +2,7 @@
 //! `public/quorum/deal.js` does both client-side.
 
 use http::StatusCode;
+use postern_core::factor::shared_secret::{SecretError, SharedSecret};
 use postern_core::model::Secret;
 use postern_web::ui::QuorumCreator;
 use postern_web::ui::prelude::*;
@@ -15,7 +16,6 @@ use crate::deal::{Deal, display_purpose, without_tabs};
 use crate::error::QuorumRefusal;
 use crate::paths;
 use crate::service::Quorum;
-use crate::shared_secret::{SecretError, SharedSecret};
 
 pub fn routes() -> Router<Quorum> {
     paths::SPLIT.router(load_page).merge(sessionless_form::<SplitSecret>())

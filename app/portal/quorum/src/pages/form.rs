@@ -15,7 +15,6 @@ use crate::deal::{MAX_NAME_CHARS, parse_label, without_tabs};
 use crate::error::{QuorumRefusal, UseCaseError};
 use crate::participant::Participant;
 use crate::share::ShareError;
-use crate::shared_secret::SecretError;
 
 pub async fn client_network() -> UiResult<Network> {
     Ok(extract::<Extension<Network>>().await?.0)
@@ -117,7 +116,9 @@ impl FormError {
                 let note = NoteView::refused(message!("quorum-storage-full", contact = contact()));
                 return Self { note, field: None, status: StatusCode::INSUFFICIENT_STORAGE };
             }
-            R::InvalidSecret(error) => (Message::new(t!("quorum-secret-refused"), secret_error(error)), Some(Secret)),
+            R::InvalidSecret(error) => {
+                (Message::new(t!("quorum-secret-refused"), i18n::secret_error(error)), Some(Secret))
+            }
             R::InvalidNumbers => (message!("quorum-invalid-numbers"), Some(Numbers)),
             R::TooManyShares { limit: max } => {
                 let text = t!("quorum-too-many-shares", "text", contact = contact());
@@ -178,20 +179,6 @@ impl FormError {
 
     fn invalid(message: Message, field: Option<Field>) -> Self {
         Self { note: NoteView::refused(message), field, status: StatusCode::UNPROCESSABLE_ENTITY }
-    }
-}
-
-fn secret_error(error: SecretError) -> String {
-    match error {
-        SecretError::Malformed => t!("quorum-secret-form"),
-        SecretError::Length => t!("quorum-secret-length"),
-        SecretError::Counter => t!("quorum-secret-counter"),
-        SecretError::Type => t!("quorum-secret-type"),
-        SecretError::Export => t!("quorum-secret-export"),
-        SecretError::Name => t!("quorum-secret-name"),
-        SecretError::Algorithm => t!("quorum-secret-algorithm"),
-        SecretError::Digits => t!("quorum-secret-digits"),
-        SecretError::Period => t!("quorum-secret-period"),
     }
 }
 

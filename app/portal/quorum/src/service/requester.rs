@@ -1,6 +1,7 @@
 //! What only the requester can do, with the session's private key: get codes, and end the session.
 
 use age::x25519::Identity;
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::{Network, QuorumId, Secret};
 use postern_core::port::{WorkOrder, WorkPriority};
 use postern_identity::audit::Action;
@@ -10,7 +11,6 @@ use super::audit::AuditFacts;
 use crate::error::{QuorumRefusal, Result};
 use crate::participant::{Access, Participant};
 use crate::records::Session;
-use crate::shared_secret::SharedSecret;
 use crate::tables;
 
 /// A TOTP code generated from the reconstructed secret.
@@ -34,7 +34,7 @@ impl Quorum {
         let secret = self.recover_secret(id, network, private_key, false).await?;
         // Read the clock only now, because the reconstruction may have waited for a worker thread.
         let (digits, expires_in) = secret.code(self.now());
-        Ok(Code { digits, expires_in, period: secret.period() })
+        Ok(Code { digits, expires_in, period: secret.period.into() })
     }
 
     /// Authenticates the requester and reconstructs the secret from the submitted shares.

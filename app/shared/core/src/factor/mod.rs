@@ -8,6 +8,7 @@ pub mod otpauth;
 pub mod passkey;
 pub mod recovery_codes;
 pub mod setup_key;
+pub mod shared_secret;
 pub mod totp;
 mod verifier;
 

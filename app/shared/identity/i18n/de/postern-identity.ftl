@@ -351,3 +351,14 @@ import-too-many-cells = Die Zeile hat mehr Werte, als die Datei Spalten hat.
 import-too-many-columns = Die Zeile hat mehr als { $count } Werte. Löschen Sie die Spalten, die nicht gebraucht werden.
 import-not-utf-8 = Der Text ist nicht in UTF-8 codiert, sodass Zeichen verloren gingen. Speichern Sie die Datei als UTF-8. Wählen Sie in Excel den Dateityp „CSV UTF-8“.
 import-open-quote = Ein Anführungszeichen wird geöffnet und nie geschlossen.
+
+totp-secret =
+    .form = Geben Sie das Geheimnis oder einen otpauth://-Link ein. Ein Geheimnis besteht nur aus den Buchstaben A bis Z und den Ziffern 2 bis 7.
+    .length = Ein Geheimnis hat 16 bis 205 Zeichen. Prüfen Sie, ob Sie es ganz kopiert haben.
+    .counter = Dieses Geheimnis erzeugt zählerbasierte Codes (HOTP). Verwenden Sie ein Geheimnis für zeitbasierte Codes.
+    .type = Dieses Geheimnis erzeugt besondere Codes, zum Beispiel für Steam Guard. Verwenden Sie ein Geheimnis für gewöhnliche zeitbasierte Codes.
+    .export = Dieser Link enthält mehrere Geheimnisse. Geben Sie ein einzelnes Geheimnis oder dessen Link ein.
+    .name = Der Anbieter- oder Kontoname in diesem Link hat mehr als 200 Zeichen.
+    .algorithm = Der Link verwendet einen anderen Algorithmus als SHA1, SHA256 oder SHA512.
+    .digits = Die Codes des Geheimnisses müssen 6, 7 oder 8 Ziffern haben.
+    .period = Die Codes des Geheimnisses müssen 15 bis 255 Sekunden gültig sein.

@@ -359,3 +359,14 @@ import-too-many-cells = The row has more values than the file has columns.
 import-too-many-columns = The row has more than { $count } values. Delete the columns that are not needed.
 import-not-utf-8 = The text is not UTF-8, so some characters would be lost. Save the file as UTF-8 and try again. In Excel, choose the file type “CSV UTF-8”.
 import-open-quote = A quotation mark is opened and never closed.
+
+totp-secret =
+    .form = Enter the secret or an otpauth:// link. A secret contains only the letters A to Z and the digits 2 to 7.
+    .length = A secret has 16 to 205 characters. Check that you copied all of it.
+    .counter = This secret creates counter-based codes (HOTP). Use a secret for time-based codes.
+    .type = This secret creates a special type of code, such as Steam Guard codes. Use a secret for standard time-based codes.
+    .export = This link contains several secrets. Enter a single secret, or its link.
+    .name = The issuer or account name in the link is longer than 200 characters.
+    .algorithm = The link uses an algorithm other than SHA1, SHA256 or SHA512.
+    .digits = The secret’s codes must have 6, 7 or 8 digits.
+    .period = The secret’s codes must be valid for 15 to 255 seconds.

@@ -363,3 +363,14 @@ import-too-many-cells = La ligne a plus de valeurs que le fichier n’a de colon
 import-too-many-columns = La ligne a plus de { $count } valeurs. Supprimez les colonnes inutiles.
 import-not-utf-8 = Le texte n’est pas en UTF-8, des caractères seraient donc perdus. Enregistrez le fichier en UTF-8. Dans Excel, choisissez le type de fichier « CSV UTF-8 ».
 import-open-quote = Un guillemet est ouvert et jamais fermé.
+
+totp-secret =
+    .form = Saisissez le secret ou un lien otpauth://. Un secret ne contient que les lettres de A à Z et les chiffres de 2 à 7.
+    .length = Un secret comporte 16 à 205 caractères. Vérifiez que vous l’avez copié en entier.
+    .counter = Ce secret génère des codes basés sur un compteur (HOTP). Utilisez un secret pour des codes basés sur le temps.
+    .type = Ce secret génère un type de code particulier, comme ceux de Steam Guard. Utilisez un secret pour des codes standard basés sur le temps.
+    .export = Ce lien contient plusieurs secrets. Saisissez un seul secret ou son lien.
+    .name = Le nom de l’émetteur ou du compte dans le lien dépasse 200 caractères.
+    .algorithm = Le lien utilise un algorithme autre que SHA1, SHA256 ou SHA512.
+    .digits = Les codes du secret doivent comporter 6, 7 ou 8 chiffres.
+    .period = Les codes du secret doivent être valables de 15 à 255 secondes.

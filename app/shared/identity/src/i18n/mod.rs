@@ -68,6 +68,7 @@ use std::sync::OnceLock;
 
 use i18n_embed::fluent::FluentLanguageLoader;
 use i18n_embed::{I18nAssets, LanguageLoader};
+use postern_core::factor::shared_secret::SecretError;
 use postern_core::model::{BrowserName, EmailAddress, EventSource, Language, Role};
 
 pub use locale::{Locale, current, page, scope, set_language, time_zone, with_language, with_time_zone};
@@ -113,6 +114,21 @@ pub fn number(value: impl TryInto<u64>) -> String {
         Language::French => '\u{202f}',
     };
     if value < 1_000 { value.to_string() } else { format!("{}{separator}{:03}", number(value / 1_000), value % 1_000) }
+}
+
+/// Says what is wrong with the TOTP secret of another site.
+pub fn secret_error(error: SecretError) -> String {
+    match error {
+        SecretError::Malformed => t!("totp-secret", "form"),
+        SecretError::Length => t!("totp-secret", "length"),
+        SecretError::Counter => t!("totp-secret", "counter"),
+        SecretError::Type => t!("totp-secret", "type"),
+        SecretError::Export => t!("totp-secret", "export"),
+        SecretError::Name => t!("totp-secret", "name"),
+        SecretError::Algorithm => t!("totp-secret", "algorithm"),
+        SecretError::Digits => t!("totp-secret", "digits"),
+        SecretError::Period => t!("totp-secret", "period"),
+    }
 }
 
 /// Returns the name of a role.

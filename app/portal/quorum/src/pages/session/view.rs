@@ -133,13 +133,7 @@ fn RedealForm(id: QuorumId) -> impl IntoView {
 fn CurrentCode(code: Code, kind: Kind) -> impl IntoView {
     view! {
         <div class="decision">
-            <div class="panel quorum-code">
-                <p id="code" role="status" translate="no"><Digits code=code.digits.expose().clone() /></p>
-                <p class="footnote" aria-live="off">
-                    <TimeRing left=code.expires_in period=code.period />
-                    <Countdown text=countdown!("quorum-code-left") secs=code.expires_in at_end=OnExpiry::Reload short=true />
-                </p>
-            </div>
+            <CodePanel code=code.digits.expose().clone() left=code.expires_in period=code.period />
             <CopyText of="code" label=t!("quorum-copy-code") class=kind.class() />
         </div>
     }

@@ -1,5 +1,6 @@
 //! Presentational components with plain props: none uses a store.
 
+mod code_panel;
 mod copy;
 mod factor_label;
 mod fields;
@@ -16,6 +17,7 @@ mod text;
 mod time;
 mod topic;
 
+pub use code_panel::*;
 pub use copy::*;
 pub use factor_label::*;
 pub use fields::*;

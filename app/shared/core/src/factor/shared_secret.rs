@@ -1,46 +1,52 @@
-//! The TOTP secret that is split into shares: how it is parsed, serialized and hashed.
+//! The TOTP secret of an account at another site, as a quorum splits it or a shared account keeps it.
 
 use std::str::FromStr;
 
-use postern_core::factor::oath::{Algorithm, OathKey};
-use postern_core::factor::setup_key::{MovingFactor, SetupError, SetupKey};
-use postern_core::factor::totp::State;
-use postern_core::model::{Secret, Timestamp};
-use sha2::{Digest, Sha256};
-use strum::IntoEnumIterator as _;
-use zeroize::Zeroizing;
+use serde::{Deserialize, Serialize};
 
-const SALT_BYTES: usize = 16;
-/// How many bytes precede the TOTP key in a serialized secret: the salt, algorithm, digit count and period.
-const HEADER_BYTES: usize = SALT_BYTES + 3;
+use super::oath::{Algorithm, OathKey};
+use super::otpauth::Provisioning;
+use super::setup_key::{MovingFactor, SetupError, SetupKey};
+use super::totp::{Setting, State};
+use crate::model::{Secret, Timestamp};
 
 /// A third-party service's TOTP key and parameters.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SharedSecret {
-    key: OathKey,
+    /// The key, the algorithm and the number of digits.
+    pub key: OathKey,
     /// The TOTP period in seconds.
-    period: u8,
+    pub period: u8,
 }
 
 /// An error from parsing a TOTP secret.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum SecretError {
+    /// The text is not a secret at all.
     #[error("the secret is neither a base32 key nor an otpauth://totp/ URI")]
     Malformed,
+    /// The key is too short or too long.
     #[error("a key must have 10 to 128 bytes, which are 16 to 205 letters and digits")]
     Length,
+    /// The secret is for HOTP.
     #[error("keys for counter-based codes (HOTP) are not supported")]
     Counter,
+    /// The secret is for a special kind of code, such as Steam's.
     #[error("only keys for standard TOTP codes are supported")]
     Type,
+    /// The text is an export of an authenticator app.
     #[error("the link contains several keys; send a single one")]
     Export,
+    /// A name in the link is too long.
     #[error("issuer and account can have up to 200 characters")]
     Name,
+    /// The hash function is unknown.
     #[error("the algorithm must be SHA1, SHA256 or SHA512")]
     Algorithm,
+    /// The codes are too short or too long.
     #[error("codes must have 6, 7 or 8 digits")]
     Digits,
+    /// The codes change too often or too rarely.
     #[error("the period must be 15 to 255 seconds")]
     Period,
 }
@@ -48,37 +54,32 @@ pub enum SecretError {
 impl SharedSecret {
     /// Returns the current code, and the seconds until it expires.
     pub fn code(&self, now: Timestamp) -> (Secret<String>, u64) {
-        let state = State {
-            key: self.key.clone(),
-            period: self.period.into(),
-            account: String::new(),
-            last_step: None,
-            drift: None,
-        };
+        let state = self.state("");
         (state.code_at(now), now.secs_until(state.step_ends_at(now)))
     }
 
-    /// Returns the TOTP period in seconds.
-    pub(crate) fn period(&self) -> u64 {
-        self.period.into()
+    /// Returns the secret as other programs read it: the bare key if that is enough, or else a link for `name`.
+    pub fn to_text(&self, name: &str) -> Secret<String> {
+        let state = self.state(name);
+        let Provisioning { uri, key } = Provisioning::for_totp(&state, name);
+        if state.setting() == Setting::default() { key } else { uri }
     }
 
-    /// Returns the bytes that are split into shares.
-    pub(super) fn payload(&self, salt: &[u8; SALT_BYTES]) -> Zeroizing<Vec<u8>> {
-        let settings = [algorithm_id(self.key.algorithm), self.key.digits, self.period];
-        Zeroizing::new([salt, &settings[..], self.key.secret.expose()].concat())
+    fn state(&self, account: &str) -> State {
+        State {
+            key: self.key.clone(),
+            period: self.period.into(),
+            account: account.to_owned(),
+            last_step: None,
+            drift: None,
+        }
     }
 
-    /// Deserializes the output of [`Self::payload`]. Returns `None` if it is invalid.
-    pub(super) fn from_payload(payload: &[u8]) -> Option<Self> {
-        let (header, key) = payload.split_at_checked(HEADER_BYTES)?;
-        let algorithm = Algorithm::iter().find(|algorithm| algorithm_id(*algorithm) == header[SALT_BYTES])?;
-        let digits = header[SALT_BYTES + 1];
-        let period = header[SALT_BYTES + 2];
-        Self::new(algorithm, digits, period.into(), key.to_vec()).ok()
-    }
-
-    fn new(algorithm: Algorithm, digits: u8, period: u64, key: Vec<u8>) -> Result<Self, SecretError> {
+    /// Checks the parts of a secret.
+    ///
+    /// # Errors
+    /// Names the first part that is out of range.
+    pub fn new(algorithm: Algorithm, digits: u8, period: u64, key: Vec<u8>) -> Result<Self, SecretError> {
         let secret = Secret::new(key);
         if !(10..=128).contains(&secret.expose().len()) {
             return Err(SecretError::Length);
@@ -115,21 +116,6 @@ impl From<SetupError> for SecretError {
             SetupError::Issuer | SetupError::Account => Self::Name,
         }
     }
-}
-
-/// Returns the byte that identifies `algorithm` in the serialized secret.
-const fn algorithm_id(algorithm: Algorithm) -> u8 {
-    match algorithm {
-        Algorithm::SHA1 => 1,
-        Algorithm::SHA256 => 2,
-        Algorithm::SHA512 => 3,
-    }
-}
-
-/// Returns the hash of a serialized secret. Comparing it with the hash of a reconstructed secret shows whether the
-/// reconstruction is correct. `payload` includes a salt, which prevents offline guessing.
-pub(super) fn commitment(payload: &[u8]) -> [u8; 32] {
-    Sha256::new().chain_update(b"postern quorum v1").chain_update(payload).finalize().into()
 }
 
 #[cfg(test)]
@@ -188,20 +174,10 @@ mod tests {
     }
 
     #[test]
-    fn totp_secret_produces_the_same_code_after_a_serialization_round_trip() {
-        let secret: SharedSecret =
-            format!("otpauth://totp/A?secret={KEY}&digits=8&period=60").parse().expect("valid secret");
-
-        let payload = secret.payload(&[9; SALT_BYTES]);
-        let parsed = SharedSecret::from_payload(&payload).expect("valid payload");
-
-        let now = Timestamp::from_secs(1_000_000);
-        assert_eq!(parsed.code(now).0, secret.code(now).0);
-        assert_eq!((parsed.period, parsed.key.digits), (60, 8));
-        assert_ne!(commitment(&payload), commitment(&secret.payload(&[8; SALT_BYTES])));
-
-        for broken in [&payload[..HEADER_BYTES], &payload[..5], &[]] {
-            assert!(SharedSecret::from_payload(broken).is_none());
+    fn printed_secret_is_read_as_the_same_secret() {
+        for text in [KEY.to_owned(), format!("otpauth://totp/A?secret={KEY}&algorithm=SHA512&digits=7&period=60")] {
+            let secret: SharedSecret = text.parse().expect("valid secret");
+            assert_eq!(secret.to_text("Bank: EU & UK").expose().parse(), Ok(secret));
         }
     }
 }
