@@ -1,10 +1,10 @@
-// Encrypts test exports as other authenticator apps do, using Node's own cryptography. Node 20 has no Argon2, so that
-// algorithm comes from the vault's vendored library.
-import { createCipheriv, createHash, createHmac, hkdfSync, pbkdf2Sync, randomBytes, scryptSync } from "node:crypto";
-
-import { argon2id } from "../vault/vendor/hashes/argon2.js";
+// Encrypts test exports as other authenticator apps do, using Node's own cryptography.
+import { argon2Sync, createCipheriv, createHash, createHmac, hkdfSync, pbkdf2Sync, randomBytes, scryptSync } from "node:crypto";
 
 const serialize = (/** @type {unknown} */ json) => Buffer.from(JSON.stringify(json));
+
+/** @param {string} message @param {Buffer} nonce @param {{ memory: number, passes: number, parallelism: number }} cost */
+const argon2id = (message, nonce, cost) => argon2Sync("argon2id", { message, nonce, tagLength: 32, ...cost });
 
 /** @param {Uint8Array} key @param {Buffer} plain @param {string} [context] */
 function gcm(key, plain, context = "") {
@@ -85,7 +85,7 @@ export function freeotpPlus(tokens, password) {
 /** @param {unknown} entries @param {string} password */
 export function proton(entries, password) {
   const salt = randomBytes(16);
-  const key = argon2id(password, salt, { m: 19 * 1024, t: 2, p: 1, dkLen: 32 });
+  const key = argon2id(password, salt, { memory: 19 * 1024, passes: 2, parallelism: 1 });
   const content = gcmBytes(key, serialize(entries), "proton.authenticator.export.v1");
   return { version: 1, salt: salt.toString("base64"), content: content.toString("base64") };
 }
@@ -93,7 +93,7 @@ export function proton(entries, password) {
 /** @param {unknown} backup @param {string} password */
 export function stratum(backup, password) {
   const salt = randomBytes(16);
-  const key = argon2id(password, salt, { m: 64 * 1024, t: 3, p: 4, dkLen: 32 });
+  const key = argon2id(password, salt, { memory: 64 * 1024, passes: 3, parallelism: 4 });
   return Buffer.concat([Buffer.from("AUTHENTICATORPRO"), salt, gcmBytes(key, serialize(backup))]);
 }
 
@@ -108,11 +108,11 @@ export function stratumLegacy(backup, password) {
 /** @param {unknown} vault @param {string} password @param {{ kdfType: number, kdfIterations: number, kdfMemory?: number, kdfParallelism?: number }} kdf */
 export function bitwarden(vault, password, kdf) {
   const salt = randomBytes(16).toString("base64");
-  const cost = { m: (kdf.kdfMemory ?? 0) * 1024, t: kdf.kdfIterations, p: kdf.kdfParallelism ?? 1, dkLen: 32 };
+  const cost = { memory: (kdf.kdfMemory ?? 0) * 1024, passes: kdf.kdfIterations, parallelism: kdf.kdfParallelism ?? 1 };
   const key =
     kdf.kdfType === 0
       ? pbkdf2Sync(password, salt, kdf.kdfIterations, 32, "sha256")
-      : Buffer.from(argon2id(password, createHash("sha256").update(salt).digest(), cost));
+      : argon2id(password, createHash("sha256").update(salt).digest(), cost);
   const [enc, mac] = ["enc", "mac"].map((info) => hkdfExpand(key, info));
   const sealed = (/** @type {Buffer} */ plain) => {
     const iv = randomBytes(16);

@@ -3,7 +3,7 @@
 // PROPTEST_CASES sets the number of histories and PROPTEST_RNG_SEED the seed, as for the Rust tests.
 import { test } from "node:test";
 
-import fc from "../../end2end/node_modules/fast-check/lib/fast-check.js";
+import * as fc from "../../end2end/node_modules/fast-check/lib/fast-check.js";
 import { World } from "./vault-model.js";
 
 // There are few keys, names and notes, so that entries often resemble each other.
@@ -70,7 +70,7 @@ async function play({ phoneKeepsCopies, steps }) {
 }
 
 test("no history of two devices loses or doubles an entry, or tells anybody something untrue", () =>
-  fc.assert(fc.asyncProperty(history, play), {
+  fc.assert(fc.property(history, play), {
     numRuns: Number(process.env.PROPTEST_CASES ?? 100),
     seed: Number(process.env.PROPTEST_RNG_SEED ?? 1),
   }));
