@@ -1,6 +1,6 @@
 # Builds Postern from source, into an image with the binary and its runtime files, and without a shell.
 #   docker build --tag postern .
-FROM docker.io/library/rust:1.95-bookworm AS build
+FROM docker.io/library/rust:1.100-bookworm AS build
 WORKDIR /source
 COPY . .
 

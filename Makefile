@@ -40,8 +40,7 @@ FUZZ_LOG := $(TARGET)/fuzz.log
 # Samba needs root. OpenVPN also needs a tunnel device, which most containers lack.
 IS_ROOT := $(filter 0,$(shell id -u))
 SKIPPED := $(strip $(if $(IS_ROOT),,active_directory) $(if $(and $(IS_ROOT),$(wildcard /dev/net/tun)),,openvpn))
-# One dependency of this version asks for a newer Rust than it needs.
-INSTALL_CARGO_LEPTOS := cargo install --locked --ignore-rust-version cargo-leptos@0.3.11
+INSTALL_CARGO_LEPTOS := cargo install --locked cargo-leptos@0.3.11
 PRETTIER := end2end/compat/node_modules/.bin/prettier --log-level warn '**/*.{js,mjs,ts,css}'
 QR_LIBRARY := index.js decode.js LICENSE-MIT
 NOBLE_HASHES := argon2.js blake2.js _blake.js hmac.js _md.js pbkdf2.js scrypt.js sha2.js _u64.js utils.js LICENSE
@@ -141,8 +140,8 @@ MACOS := aarch64-apple-darwin
 # The `links` names of the crates with C code, which would need Apple's headers. Overriding them skips their build scripts.
 C_LIBRARIES := ring_core_0_17_14_ mimalloc
 
-check-macos: setup-check-macos ## Checks that all crates and their tests compile for macOS; needs micromamba
-	$(call step,macOS,PATH="$$PWD/.tools/macos/bin:$$PATH" cargo check --locked --workspace --bins --tests --keep-going \
+check-macos: setup-check-macos ## Checks that all crates and their tests compile for macOS; needs rustup
+	$(call step,macOS,cargo check --locked --workspace --bins --tests --keep-going \
 	--target $(MACOS) --target-dir '$(TARGET)/macos' $(C_LIBRARIES:%=--config 'target.$(MACOS).%.rustc-link-lib=[]'))
 
 test-browsers: setup-test-browsers build ## Runs smoke tests in Firefox and WebKitGTK
@@ -245,7 +244,7 @@ quorum-library: setup-node ## Copies the Ed25519 library into public/
 service-icons: setup-node ## Bundles the icons that the vault shows for well-known services into public/
 	$(call step,service-icons,node end2end/bundle-icons.js public/vault/vendor/icons)
 
-LUCIDE := lucide-static@1.94.0
+LUCIDE := lucide-static@1.99.0
 ICONS := arrow-down arrow-left arrow-right arrow-up arrow-up-right ban book-user chart-column check chevron-down \
 	chevron-right chevrons-up-down circle-alert clock code-xml copy database download ellipsis ellipsis-vertical eye \
 	file-text globe key laptop layout-grid life-buoy lock log-in mail menu pencil pin plus printer qr-code \

@@ -12,14 +12,14 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     timeout-minutes: 90
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0
+      RUSTUP_TOOLCHAIN: 1.100.1
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v2
       - uses: taiki-e/install-action@v2
         with: { tool: cargo-nextest }
@@ -41,7 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - run: rustup update stable
       - run: make test rust
 
@@ -55,14 +55,14 @@ jobs:
 
   extended:
     runs-on: ubuntu-24.04
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     timeout-minutes: 60
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0
+      RUSTUP_TOOLCHAIN: 1.100.1
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v2
       - run: make test-extended
       - uses: actions/upload-artifact@v4
@@ -72,14 +72,14 @@ jobs:
   interop:
     runs-on: ubuntu-24.04
     # OpenVPN creates a tunnel device.
-    container: { image: 'rust:1.95-bookworm', options: --privileged }
+    container: { image: 'rust:1.100-bookworm', options: --privileged }
     timeout-minutes: 45
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0
+      RUSTUP_TOOLCHAIN: 1.100.1
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20 }
+        with: { node-version: 26 }
       - uses: mamba-org/setup-micromamba@v2
       - run: make test-interop
       - uses: actions/upload-artifact@v4
@@ -89,10 +89,10 @@ jobs:
   partitions:
     runs-on: ubuntu-24.04
     # The test creates namespaces and packet filters.
-    container: { image: 'rust:1.95-bookworm', options: --privileged }
+    container: { image: 'rust:1.100-bookworm', options: --privileged }
     timeout-minutes: 45
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0
+      RUSTUP_TOOLCHAIN: 1.100.1
     steps:
       - uses: actions/checkout@v4
       - run: make test-partitions

@@ -140,7 +140,7 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let routes: ApiRouter<Site> = unless_off(vault, postern_vault::api::routes().with_state(vaults.clone()))
         .merge(api)
         .merge(organisation::api(services, &process, &site, &proxies))
-        .merge(operators.map(postern_admin::status_api::routes).unwrap_or_default())
+        .merge(operators.map_or_default(postern_admin::status_api::routes))
         .merge(health::routes(health));
     let mut large_body_paths = routes.large_body_paths().to_vec();
     large_body_paths.extend(postern_web::ui::upload_paths());

@@ -39,7 +39,7 @@ impl fmt::Display for DataLoss {
             "the store went back to older data, so revoked access may work again"
         };
         let argument = shell::quote(file);
-        let download = bucket.as_ref().map(|bucket| format!("download {bucket}, ")).unwrap_or_default();
+        let download = bucket.as_ref().map_or_default(|bucket| format!("download {bucket}, "));
         write!(
             f,
             "{verdict}: it lacks changes that were saved up to {ends_at}. A copy of the portal that shares the backups \

@@ -69,7 +69,7 @@ pub async fn probe_store(config: &Config) -> Result<String> {
 
     let status = open_store.status().await;
     let kind = if status.is_shared { "Redis" } else { "the embedded store" };
-    let version = status.version.map(|version| format!(" {version}")).unwrap_or_default();
+    let version = status.version.map_or_default(|version| format!(" {version}"));
     Ok(match state {
         StoreState::Initialized { identity, .. } if expected.is_some() => {
             format!("{kind}{version} responds, the master key opens it, and its ID is unchanged ({identity})")

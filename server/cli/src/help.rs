@@ -44,7 +44,7 @@ const ORGANISATION_COMMANDS: [&str; 8] =
 /// Improves clap's error for an unknown command or flag. If the command or flag exists only with a feature that this
 /// build lacks, the new error names that feature.
 pub(super) fn name_missing_feature(error: clap::Error) -> clap::Error {
-    let unknown = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
+    let unknown = |kind| error.get(kind).map_or_default(ToString::to_string);
     let message = match error.kind() {
         ErrorKind::InvalidSubcommand => {
             let name = unknown(ContextKind::InvalidSubcommand);

@@ -27,7 +27,7 @@ pub fn json_line(value: &impl Serialize) -> String {
 
 pub fn invitation(invitation: &Invitation) -> String {
     let created: String = invitation.created_groups.iter().map(created_group).collect();
-    let end = invitation.ends_at.as_ref().map(|at| format!("Access ends at {at}.\n")).unwrap_or_default();
+    let end = invitation.ends_at.as_ref().map_or_default(|at| format!("Access ends at {at}.\n"));
     let Invitation { until, user_name, .. } = invitation;
     format!("{created}{} is invited until {until}, as {user_name}.\n{end}", address(&invitation.address))
 }
@@ -348,8 +348,8 @@ fn event(EventView { at, what, factor, network, application, reason }: &EventVie
     // Leave out the kind of factor if an admin has caused the event, because such events store only a placeholder
     // there.
     let factor = (*network != EventSource::Admin.to_string()).then_some(factor);
-    let subject = application.as_ref().or(factor).map(|subject| format!(", {subject}")).unwrap_or_default();
-    let reason = reason.as_ref().map(|reason| format!(" ({})", reason.replace('_', " "))).unwrap_or_default();
+    let subject = application.as_ref().or(factor).map_or_default(|subject| format!(", {subject}"));
+    let reason = reason.as_ref().map_or_default(|reason| format!(" ({})", reason.replace('_', " ")));
     sanitize(&format!("  {at}  {}{reason}{subject}, from {network}", split_camel_case(what)))
 }
 
@@ -428,7 +428,7 @@ fn method_name(kind: &str) -> &str {
 
 fn device(device: &DeviceView) -> String {
     let DeviceView { id, kind, browser, network, last_used_at, stays_signed_in_until, applications } = device;
-    let stays = stays_signed_in_until.map(|until| format!(", stays signed in until {until}")).unwrap_or_default();
+    let stays = stays_signed_in_until.map_or_default(|until| format!(", stays signed in until {until}"));
     let applications = list(applications);
     let summary = sanitize(&format!("{kind}: {browser}, {network}, last used {last_used_at}{stays}"));
     format!("  {summary}\n    id {id}, applications: {}", sanitize(&applications))

@@ -290,7 +290,7 @@ impl Config {
         let (mut reader, file) = sources::merge(sources);
         let shared_demo = sources.demo_token.as_ref().and_then(|token| SharedDemo::read(token, &mut reader));
         let config = Self::section().read(&mut reader);
-        let tables = file.map(|file| Tables::read(&file, &mut reader.errors)).unwrap_or_default();
+        let tables = file.map_or_default(|file| Tables::read(&file, &mut reader.errors));
         match config {
             Some(config) if reader.errors.0.is_empty() => {
                 Ok(Self { shared_demo, organisation: config.organisation.with_tables(tables), ..config })

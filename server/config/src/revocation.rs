@@ -28,7 +28,7 @@ impl Config {
         if !reader.errors.keys().all(is_clearly_about_something_else) {
             return None;
         }
-        let tables = file.map(|file| Tables::read(&file, &mut reader.errors)).unwrap_or_default();
+        let tables = file.map_or_default(|file| Tables::read(&file, &mut reader.errors));
 
         loop {
             let config = Self::section().read(&mut reader);

@@ -305,7 +305,7 @@ fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
         _ => "a string in quotes",
     };
 
-    let example = setting.default.map(|default| format!("; the default is {default:?}")).unwrap_or_default();
+    let example = setting.default.map_or_default(|default| format!("; the default is {default:?}"));
     Err(format!("expected {expected}, got type {}{example}", value.type_str()))
 }
 

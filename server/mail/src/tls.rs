@@ -62,7 +62,7 @@ impl StartTls {
     /// set.
     fn new(host: &str, ca_file: Option<&[u8]>) -> Result<Self, Error> {
         let trust = Trust::from_pem(ca_file.unwrap_or_default());
-        let pinned = ServerName::try_from(host).map(|host| trust.pinned(&host)).unwrap_or_default();
+        let pinned = ServerName::try_from(host).map_or_default(|host| trust.pinned(&host));
 
         let builder = TlsParameters::builder(host.to_owned());
         let builder = match ca_file {

@@ -460,7 +460,7 @@ impl Handler for SmtpHandler {
             return refusal;
         }
         let Some(mail) = MessageParser::default().parse(&self.raw) else { return response::TRANSACTION_FAILED };
-        let part = |text: Option<std::borrow::Cow<'_, str>>| text.map(std::borrow::Cow::into_owned).unwrap_or_default();
+        let part = |text: Option<std::borrow::Cow<'_, str>>| text.map_or_default(std::borrow::Cow::into_owned);
         let received = ReceivedEmail {
             from: self.from.clone(),
             to: self.to.clone(),

@@ -22,7 +22,7 @@ async fn load_page(admin: Management, frame: Frame, me: Option<SignedIn>) -> UiR
     let process = &frame.process;
     let health = Health::load(&admin, process.as_ref()).await?;
     let own_address = me.map(|me| me.state.address()).transpose()?.flatten();
-    let own_address = own_address.map(|address| address.to_string()).unwrap_or_default();
+    let own_address = own_address.map_or_default(|address| address.to_string());
     let has_backups = process.backup_status().await.is_some();
     let store = process.store_status().await;
     let view = view(frame, admin.overview().settings(), &health, &store, &own_address, has_backups);

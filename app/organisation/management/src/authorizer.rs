@@ -93,7 +93,7 @@ impl Authorizer {
             }));
         }
 
-        let id = value.map(|value| value.id().to_string()).unwrap_or_default();
+        let id = value.map_or_default(|value| value.id().to_string());
         let count = backend.count_auth_failure(network, "admin-token-refusals", &id, backend.now()).await?;
         count.or_refuse(|until| ManagementRefusal::TooManyInvalidTokens { until })?;
         tracing::info!(target: "postern::auth", result = "refused", %network, "admin token");

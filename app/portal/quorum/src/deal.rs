@@ -65,7 +65,7 @@ pub(super) fn create_shares(
 ) -> Result<ShareSet, QuorumRefusal> {
     let recipients = parse_recipients(recipients, size.into())?;
     let shares = shamir::split(secret, (threshold, size), purpose, entropy.id(), &entropy.id());
-    let prefix = shares.first().map(|share| share.group.prefix()).unwrap_or_default();
+    let prefix = shares.first().map_or_default(|share| share.group.prefix());
     let public_keys = shares.iter().map(|share| DrillKey::from_share(share).public_key()).collect();
     let shares = shares.iter().enumerate().map(|(i, share)| match recipients.get(i) {
         None => Ok(share.encode()),

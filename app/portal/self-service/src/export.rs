@@ -133,7 +133,7 @@ impl Accounts {
         Ok(Export {
             exported_at: state.now.rfc3339(),
             ends_at: state.user().ends_at().map(Timestamp::rfc3339),
-            address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),
+            address: state.address()?.map_or_default(|address| address.to_string()),
             user_name: user_name.to_string(),
             display_name: display_name.clone(),
             created_at: created_at.rfc3339(),

@@ -231,7 +231,7 @@ impl<'a> Challenge<'a> {
 pub async fn switch_factor(kind: Text) -> UiResult {
     let _: SignedIn = extract().await?;
     let kind = catalog().iter().map(Factor::kind).find(|known| known.as_str() == kind.text());
-    let query = kind.map(|kind| format!("{FACTOR_PARAM}={kind}")).unwrap_or_default();
+    let query = kind.map_or_default(|kind| format!("{FACTOR_PARAM}={kind}"));
     Ok(Reply::redirect(Page::STEP_UP).with_query(&query))
 }
 

@@ -70,7 +70,7 @@ impl FactorsToReview {
         let mut factors: Vec<_> = reviewable.map(|factor| FactorSummary::new(user, factor)).collect();
         factors.sort_by_key(|factor| factor.added_at);
 
-        Self { factors, as_of: user.account.as_ref().map(|account| account.changes.latest()).unwrap_or_default() }
+        Self { factors, as_of: user.account.as_ref().map_or_default(|account| account.changes.latest()) }
     }
 }
 

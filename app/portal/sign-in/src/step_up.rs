@@ -50,7 +50,7 @@ async fn load_page(me: SignedIn, State(sign_in): State<SignIn>) -> UiResult {
         Some(pending) => pending.mark_as_shown(),
         None => PendingStepUp::mark_as_expired(&me),
     }
-    let (form, kinds) = pending.map(|pending| (Some(pending.form), pending.accepted_kinds)).unwrap_or_default();
+    let (form, kinds) = pending.map_or_default(|pending| (Some(pending.form), pending.accepted_kinds));
     // If the user is signing in to an application, check that the pending step-up still belongs to that sign-in.
     // Another tab may have completed or replaced it. In that case, restart the sign-in to find out whether a step-up is
     // still needed.

@@ -124,7 +124,7 @@ impl Catalog {
         let level_starts = stored.applications.iter().filter_map(|it| Some(it.upcoming_level?.from));
 
         Self {
-            portal_host: origin.map(|origin| origin.host().to_owned()).unwrap_or_default(),
+            portal_host: origin.map_or_default(|origin| origin.host().to_owned()),
             icon_ids: applications.iter().filter_map(|it| Some((it.name.clone(), it.icon_id.clone()?))).collect(),
             stored_hosts: stored_hosts(&applications, &declarations.gate.rules),
             radius_clients: radius_clients(&applications),

@@ -108,7 +108,7 @@ fn describe_host(gate: &GateSettings, host: &HostPattern) -> Application {
         icon_id: None,
         upcoming_level: None,
         restrictions: Vec::new(),
-        sent_groups: sent_groups.map(|(_, list)| list.clone()).unwrap_or_default(),
+        sent_groups: sent_groups.map_or_default(|(_, list)| list.clone()),
         connection: Connection::ReverseProxy(ProxyConnection { hosts: vec![host.clone()], paths, remote_user: None }),
     }
 }

@@ -537,7 +537,7 @@ fn check_reachable(rules: &Rules) -> Result<(), InvalidField> {
 /// warning. An existing mistake must never prevent an administrator from saving a change that takes somebody's access
 /// away.
 fn check_order(application: &Application, current: Option<&Application>) -> Result<(), InvalidField> {
-    let known = current.map(Application::opened_paths).unwrap_or_default();
+    let known = current.map_or_default(Application::opened_paths);
     let opened = application.opened_paths().into_iter().find(|path| !known.contains(path));
     opened.map_or(Ok(()), |path| Err(InvalidField::ShadowedPath(path)))
 }

@@ -255,7 +255,7 @@ impl Registry {
                 let (action, name) = match (audited.remove(&id), declared.get(&id)) {
                     (None, Some(new)) => (Action::ApplicationRegistered, new.name.clone()),
                     (Some(_), Some(new)) => (Action::ApplicationChanged, new.name.clone()),
-                    (old, None) => (Action::ApplicationRemoved, old.map(|old| old.name).unwrap_or_default()),
+                    (old, None) => (Action::ApplicationRemoved, old.map_or_default(|old| old.name)),
                 };
                 audited.extend(declared.get(&id).map(|new| (id.clone(), new.clone())));
 

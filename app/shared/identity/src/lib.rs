@@ -62,7 +62,9 @@ pub mod settings;
 mod verification;
 
 pub use api_keys::{ApiKeys, HandOver, Suspension};
-pub use backend::{Adapters, Backend, CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, Settings, portal_key};
+pub use backend::Adapters;
+pub use backend::Backend;
+pub use backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, Settings, portal_key};
 pub use code_slot::CodeSlot;
 pub use deletion::{AccountDeletion, DeletionReason};
 pub use grants::{Device, DeviceView, Grants, SessionsOnly};

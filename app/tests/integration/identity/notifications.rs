@@ -414,7 +414,7 @@ async fn notifications_contain_no_codes() {
         assert_eq!(text.split(|c: char| !c.is_ascii_alphanumeric()).find(digits), None);
         assert!(text.lines().all(|line| line.parse::<postern_core::model::Code>().is_err()));
     }
-    assert!(code("123456").digits().len() == 6);
+    assert_eq!(code("123456").digits().len(), 6);
 }
 
 #[tokio::test]

@@ -177,7 +177,7 @@ impl Model {
             Event::Wait(duration) => self.app.advance(duration),
             Event::StealCookie if self.threat == Threat::StaleCookie => self.sign_in_after_theft(index).await,
             Event::StealRememberedCookie if self.threat == Threat::StaleCookie => {
-                Box::pin(self.steal_remembered_cookie(index)).await?
+                Box::pin(self.steal_remembered_cookie(index)).await?;
             }
             Event::ThiefPostsDuringStepUp if self.threat == Threat::StaleCookie => {
                 self.grant_role(index).await?;

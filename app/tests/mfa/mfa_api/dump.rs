@@ -13,7 +13,7 @@ use crate::mfa_api::setup::{SHOP, TestApiKey};
 fn dump(app: &TestApp) -> BTreeMap<Key, Vec<Vec<u8>>> {
     let sealer = Sealer::new(&masters(&[1])).expect("a key");
     let read = |(key, value): (Key, Vec<u8>)| {
-        let decrypted = sealer.open(&key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
+        let decrypted = sealer.open(&key, &value).map_or_default(|plain| plain.to_vec());
         let names = [key.slot().as_bytes().to_vec(), key.name().as_bytes().to_vec()];
         (key, [vec![value, decrypted], names.to_vec()].concat())
     };

@@ -193,7 +193,7 @@ async fn store_never_contains_quorum_secrets_in_plaintext() {
     let sealer = postern_core::seal::Sealer::new(&[Secret::new([1; 32])]).expect("a key");
     let assert_no_leak = |session: &NewQuorumSession, step: &str| {
         for (record_key, value) in app.store.records() {
-            let decrypted = sealer.open(&record_key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
+            let decrypted = sealer.open(&record_key, &value).map_or_default(|plain| plain.to_vec());
             for secret in sensitive(session) {
                 let found = |text: &[u8]| text.windows(secret.len()).any(|window| window == secret);
                 assert!(!found(&value) && !found(&decrypted), "after {step}, at {record_key}");

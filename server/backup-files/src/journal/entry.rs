@@ -41,6 +41,6 @@ pub(super) fn sync_mark(checkpoint: u128, position: u64) -> Vec<u8> {
 pub(super) fn parse_sync_mark(bytes: &[u8]) -> Option<Point> {
     let (checkpoint, position) = bytes.strip_prefix(MARK_PREFIX)?.split_first_chunk()?;
     // Reject a mark that ends in a zero byte, because a power cut can leave zeros in place of its last bytes.
-    let position = Some(u64::from_be_bytes(position.try_into().ok()?)).filter(|_| !bytes.ends_with(&[0]))?;
+    let position = (!bytes.ends_with(&[0])).then_some(u64::from_be_bytes(position.try_into().ok()?))?;
     Some(Point { checkpoint: u128::from_be_bytes(*checkpoint), position: Some(position) })
 }

@@ -35,7 +35,7 @@ pub fn applications(applications: &[ApplicationView]) -> String {
 
 pub fn details(ApplicationDetails { application, refusals }: &ApplicationDetails) -> String {
     let refusal = |RefusalView { at, account, description, value, .. }: &RefusalView| {
-        let value = value.as_ref().map(|value| format!(" ({value})")).unwrap_or_default();
+        let value = value.as_ref().map_or_default(|value| format!(" ({value})"));
         format!("  {at}  {}: {description}{value}", account.as_deref().unwrap_or("request"))
     };
     let refusals = lines(section("Last refusals", refusals.iter().map(refusal)));
@@ -151,7 +151,7 @@ pub fn credentials(credentials: &ApplicationCredentials, radius_address: Option<
     let notes = first_keys.unwrap_or_default() + &warnings(&credentials.warnings);
 
     if let Some(secret) = &credentials.secret {
-        let port = radius_address.map(|address| format!("port:    {} (UDP)\n", address.port())).unwrap_or_default();
+        let port = radius_address.map_or_default(|address| format!("port:    {} (UDP)\n", address.port()));
         return format!("{port}secret:  {}\n{SHOWN_ONCE}\n{notes}", secret.expose());
     }
     let (Some(issuer), Some(client_id)) = (&credentials.issuer, &credentials.client_id) else {
@@ -164,7 +164,7 @@ pub fn credentials(credentials: &ApplicationCredentials, radius_address: Option<
         None => "The application has no secret, and must use PKCE.".to_owned(),
     };
     let admin_group = credentials.admin_group.as_ref();
-    let steps = credentials.setup.as_ref().map(|setup| recipes::steps(setup, admin_group)).unwrap_or_default();
+    let steps = credentials.setup.as_ref().map_or_default(|setup| recipes::steps(setup, admin_group));
     format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n{steps}{notes}")
 }
 

@@ -121,7 +121,7 @@ pub fn router<F: Future<Output = ()> + Send + 'static>(
             (CACHE_CONTROL, "no-store"),
             (X_CONTENT_TYPE_OPTIONS, "nosniff"),
         ];
-        (headers, RECORDER.get().map(PrometheusHandle::render).unwrap_or_default())
+        (headers, RECORDER.get().map_or_default(PrometheusHandle::render))
     };
     Router::new().route("/metrics", get(scrape))
 }

@@ -59,7 +59,7 @@ impl Tables<'_> {
     fn count_commit(&mut self, commit: &Commit, time: TimeBounds) -> Result<WriteOutcome<()>> {
         let mut counted = Vec::new();
         for (key, window) in &commit.rate_limits {
-            let mut times: WindowTimes = self.rows.row(key)?.map(|row| row.value).unwrap_or_default();
+            let mut times: WindowTimes = self.rows.row(key)?.map_or_default(|row| row.value);
             if let Count::Over(_) = window.count(&mut times, time.now) {
                 // The limit is reached, so this call counts nothing. It only corrects stored times that are in the
                 // future.
@@ -178,7 +178,7 @@ impl Tables<'_> {
     }
 
     pub fn count(&mut self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
-        let mut times: WindowTimes = self.rows.row(key)?.map(|row| row.value).unwrap_or_default();
+        let mut times: WindowTimes = self.rows.row(key)?.map_or_default(|row| row.value);
         let has_future_times = times.last().is_some_and(|newest| *newest > now);
         let count = window.count(&mut times, now);
         if has_future_times || matches!(count, Count::Within(_)) {

@@ -33,7 +33,7 @@ fn guide(recipe: &Recipe) -> String {
     let choice = RecipeChoice::new(id.clone(), example_url.clone());
     let settings = ApplicationFields { recipe: Some(choice), ..ApplicationFields::default() };
     let setup = recipe.setup(&settings, "Postern", CLIENT).unwrap_or_else(|| panic!("{id}: unknown placeholder"));
-    let version = version.as_ref().map(|it| format!(" This recipe was written for {it}.")).unwrap_or_default();
+    let version = version.as_ref().map_or_default(|it| format!(" This recipe was written for {it}."));
     let status = if recipe.tested {
         "An automated test checks the recipe against the real application"
     } else {
@@ -79,8 +79,8 @@ Sign in to {name} through Postern. If that fails, open the application's page in
 
 fn registration(Recipe { id, name, example_url, url_hint, roles, client, .. }: &Recipe) -> String {
     let quoted = if name.contains(' ') { format!("'{name}'") } else { name.clone() };
-    let url = example_url.as_ref().map(|url| format!(" --url {url}")).unwrap_or_default();
-    let role = roles.admin.as_ref().map(|_| " --admin ada").unwrap_or_default();
+    let url = example_url.as_ref().map_or_default(|url| format!(" --url {url}"));
+    let role = roles.admin.as_ref().map_or_default(|_| " --admin ada");
 
     let mut notes = vec!["This command gives the members of the group `staff` access.".to_owned()];
     notes.extend(roles.admin.as_ref().map(|_| {

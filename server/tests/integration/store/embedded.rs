@@ -263,7 +263,7 @@ async fn corrupt_row_affects_only_its_own_key() {
     let store = open(dir.path());
     write_one_of_each(&store).await;
     drop(store);
-    for kind in [b'r', b'c', b'l', b'j'] {
+    for kind in *b"rclj" {
         corrupt_rows(dir.path(), kind);
     }
 

@@ -40,7 +40,7 @@ pub fn view(frame: Frame, key: ApiKeyView) -> AnyView {
 
     // The form does not suggest the key's own name as the service name in emails, because the key's owner chose that
     // name and an admin has not checked it.
-    let (name, per_day) = key.email_permission.map(|it| (it.service, it.per_day.to_string())).unwrap_or_default();
+    let (name, per_day) = key.email_permission.map_or_default(|it| (it.service, it.per_day.to_string()));
 
     view! {
         <ConsolePage frame title=t!("console-key-email")>

@@ -195,7 +195,7 @@ impl<'a> Fields<'a> {
         let saved = self.saved.refresh_lifetime;
         let lifetimes: BTreeSet<u64> = REFRESH_LIFETIME_HOURS.iter().map(|hours| hours * 3600).chain(saved).collect();
         let options: Vec<_> = lifetimes.into_iter().map(|secs| (secs.to_string(), after_last_use(secs))).collect();
-        let chosen = saved.map(|secs| secs.to_string()).unwrap_or_default();
+        let chosen = saved.map_or_default(|secs| secs.to_string());
         view! { <Select field label=t!("console-app-refresh-lifetime") options chosen /> }.into_any()
     }
 

@@ -43,7 +43,7 @@ pub async fn show_credentials(
         && let Ok(groups) = admin.groups().names().await
         && let Some(recipe) = AppliedRecipe::find(&profile, settings, credentials.client_secret.as_ref())
     {
-        frame.flash = note.as_ref().map(FlashMessage::custom).unwrap_or_default();
+        frame.flash = note.as_ref().map_or_default(FlashMessage::custom);
         let content = recipe_tab(&frame, &recipe, &settings.issuer, &groups);
         return page_reply(name, page::view(&frame, &profile, Tab::Connection, content));
     }
@@ -70,7 +70,7 @@ pub fn credentials_view(
     let values = if let Some(secret) = secret {
         radius::credential_values(&settings.radius, secret.expose())
     } else {
-        let secret = client_secret.map(|secret| secret.expose().clone()).unwrap_or_default();
+        let secret = client_secret.map_or_default(|secret| secret.expose().clone());
         vec![client_values(&settings.issuer, &id), scopes(None), copy("secret", t!("console-app-secret"), secret)]
             .into_any()
     };

@@ -67,7 +67,7 @@ pub fn view(frame: &Frame, overview: &Overview) -> AnyView {
 
 fn sign_ins(frame: &Frame, overview: &Overview) -> Figure {
     let DailyCounts { sign_ins, failures } = chart::total(&overview.days);
-    let since = overview.days.first().map(|(at, _)| i18n::time_zone().iso_day(*at)).unwrap_or_default();
+    let since = overview.days.first().map_or_default(|(at, _)| i18n::time_zone().iso_day(*at));
     let events_url = |category: Category| {
         let parameters = [("action", category.name()), ("since", since.as_str())];
         frame.has(Permission::ReadAuditLog).then(|| url(paths::AUDIT, &parameters))

@@ -165,7 +165,7 @@ async fn apply(
     // Load the names first. If the store fails on the way, the result has to be shown without it, and so at once.
     let preview = admin.people().preview_bulk_action(action, group.as_ref(), Selection::People(people.clone())).await?;
     let results = admin.people().apply_bulk_action(action, group.as_ref(), &people).await?;
-    let group = group.map(String::from).unwrap_or_default();
+    let group = group.map_or_default(String::from);
 
     if results.iter().any(|(_, skip)| bulk_result::is_unfinished(skip.as_ref())) {
         let entries = preview.entries.into_iter().zip(results).map(|(entry, (_, skip))| BulkEntry { skip, ..entry });

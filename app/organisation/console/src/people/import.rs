@@ -97,7 +97,7 @@ pub fn summarize_preview(ImportPreview { people, report, .. }: &ImportPreview) -
 /// Describes a planned invitation. The display name comes last, because it could imitate the other parts.
 fn person_in_one_line(person: &PlannedInvitation) -> String {
     let Invitation { address, groups, ends_at, display_name, .. } = &person.invitation;
-    let user_name = person.final_user_name().map(|name| format!(" ({name})")).unwrap_or_default();
+    let user_name = person.final_user_name().map_or_default(|name| format!(" ({name})"));
     let parts = [
         Some(format!("{}{user_name}", address.ascii_address)),
         (!groups.is_empty()).then(|| groups.iter().join(", ")),
@@ -241,7 +241,7 @@ fn planned_person(person: PlannedInvitation, has_end_dates: bool) -> Vec<AnyView
     let (text, tone) = status(&person);
     let invitation = person.invitation;
     let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
-    let last_day = last_moment(invitation.ends_at).map(i18n::time::day).unwrap_or_default();
+    let last_day = last_moment(invitation.ends_at).map_or_default(i18n::time::day);
 
     let mut cells = vec![
         view! { <bdi>{invitation.display_name}</bdi>{user_name} }.into_any(),

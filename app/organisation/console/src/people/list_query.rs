@@ -26,7 +26,7 @@ pub struct ListQuery {
 impl ListQuery {
     /// Reads a query string, and ignores its other parameters.
     pub fn parse(query: &str) -> Self {
-        let get = |name: &str| parameter(query, name).map(|value| value.trim().to_owned()).unwrap_or_default();
+        let get = |name: &str| parameter(query, name).map_or_default(|value| value.trim().to_owned());
         Self {
             search: get("search"),
             group: get("group"),

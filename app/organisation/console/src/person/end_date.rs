@@ -39,7 +39,7 @@ pub fn may_extend(context: &PersonContext) -> bool {
 
 pub fn view(context: &PersonContext) -> Subpage {
     let current = last_moment(context.account().ends_at);
-    let day = current.map(|at| i18n::time_zone().iso_day(at)).unwrap_or_default();
+    let day = current.map_or_default(|at| i18n::time_zone().iso_day(at));
     let field = end_date_field(field!(SetEndDate.end_date), day, Presence::Required);
 
     let effect = match current {

@@ -128,7 +128,7 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         }
         Reason::DisabledByDirectory => t!("console-reason-disabled", "entry-disabled"),
         Reason::Ended { at } => {
-            let day = last_moment(Some(*at)).map(time::day).unwrap_or_default();
+            let day = last_moment(Some(*at)).map_or_default(time::day);
             t!("console-end-date", "passed", day = day)
         }
         Reason::AwaitsEnabling => t!("console-reason-disabled", "entry-back"),

@@ -71,7 +71,7 @@ impl ReviewFormat {
 }
 
 fn cells(row: Row) -> [String; COLUMNS.len()] {
-    let level = |level: Option<u8>| level.map(|level| level.to_string()).unwrap_or_default();
+    let level = |level: Option<u8>| level.map_or_default(|level| level.to_string());
     [
         row.email.unwrap_or_default(),
         row.name.unwrap_or_default(),
@@ -87,9 +87,9 @@ fn cells(row: Row) -> [String; COLUMNS.len()] {
         // Write "no record", because a reviewer would take an empty cell to mean that the person never used the
         // application.
         row.last_used_at.map_or_else(|| "no record".to_owned(), String::from),
-        row.recorded_since.map(String::from).unwrap_or_default(),
-        row.needs_factor_by.map(String::from).unwrap_or_default(),
-        row.account_ends_at.map(String::from).unwrap_or_default(),
+        row.recorded_since.map_or_default(String::from),
+        row.needs_factor_by.map_or_default(String::from),
+        row.account_ends_at.map_or_default(String::from),
         row.account_id.unwrap_or_default(),
         row.application_id,
     ]

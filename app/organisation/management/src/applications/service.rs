@@ -386,7 +386,7 @@ impl ApplicationService {
             return Err(ManagementRefusal::ApplicationNameTaken);
         }
 
-        let known_problems = current.map(|current| catalog.host_problems(current)).unwrap_or_default();
+        let known_problems = current.map_or_default(|current| catalog.host_problems(current));
         if let Some((host, problem)) =
             catalog.host_problems(application).into_iter().find(|it| !known_problems.contains(it))
         {

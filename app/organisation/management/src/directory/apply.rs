@@ -247,7 +247,7 @@ impl Applier {
         let is_enabled = entry.is_enabled();
         let login_names = match change.kind() {
             ChangeKind::Create | ChangeKind::Adopt => change.login_names.clone(),
-            _ => account.organisation.directory.as_deref().map(DirectoryLink::login_names).unwrap_or_default(),
+            _ => account.organisation.directory.as_deref().map_or_default(DirectoryLink::login_names),
         };
         let mut link = Box::new(DirectoryLink { entry, disabled_at, login_name: None, principal_name: None });
         for name in &login_names {

@@ -188,5 +188,5 @@ impl OverviewService {
 
 /// Returns the display name of an account, or else its user name.
 fn name(found: &FoundAccount) -> String {
-    found.user.account.as_ref().map(|account| account.name().to_owned()).unwrap_or_default()
+    found.user.account.as_ref().map_or_default(|account| account.name().to_owned())
 }

@@ -53,7 +53,7 @@ impl BulkEntry {
         let address = found.and_then(|found| address_of(&found.user).ok().flatten());
         Self {
             person: found.and_then(NamedPerson::of).unwrap_or_else(deleted),
-            address: address.map(|address| address.to_punycode()).unwrap_or_default(),
+            address: address.map_or_default(|address| address.to_punycode()),
             has_role: found.is_some_and(|found| found.user.role().is_some()),
             skip,
         }

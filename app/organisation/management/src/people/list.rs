@@ -114,10 +114,10 @@ fn cells(ListedPerson { account, level, last_sign_in, .. }: ListedPerson) -> [St
         account.user_name,
         groups.join(";"),
         account.status.name().to_owned(),
-        level.map(|level| level.to_string()).unwrap_or_default(),
-        account.role.map(Role::name).unwrap_or_default().to_owned(),
-        last_sign_in.map(|at| at.to_string()).unwrap_or_default(),
+        level.map_or_default(|level| level.to_string()),
+        account.role.map_or_default(Role::name).to_owned(),
+        last_sign_in.map_or_default(|at| at.to_string()),
         account.created_at.to_string(),
-        account.ends_at.map(String::from).unwrap_or_default(),
+        account.ends_at.map_or_default(String::from),
     ]
 }

@@ -49,9 +49,8 @@ pub(super) fn DetailsPage(
     now: Timestamp,
     expires_at: Timestamp,
 ) -> impl IntoView {
-    let user_name =
-        saved.as_ref().and_then(|saved| saved.chosen_user_name.clone()).map(String::from).unwrap_or_default();
-    let (name, address) = saved.map(|saved| (saved.name, saved.address.to_string())).unwrap_or_default();
+    let user_name = saved.as_ref().and_then(|saved| saved.chosen_user_name.clone()).map_or_default(String::from);
+    let (name, address) = saved.map_or_default(|saved| (saved.name, saved.address.to_string()));
 
     // Do not show `LinkExpired`. This page is only rendered with a valid link, so that refusal was about an earlier
     // link.

@@ -294,8 +294,8 @@ impl ForwardAuthState {
     fn deny_with_problem(&self, denial: &BrowserDenial, headers: &HeaderMap) -> Response {
         let BrowserDenial { target, refusal, user, .. } = denial;
         let origin = self.site.origin();
-        let who = user.as_ref().map(|user| format!("Signed in as {}. ", user.address)).unwrap_or_default();
-        let groups = user.as_ref().map(|user| user.missing_groups.join(", ")).unwrap_or_default();
+        let who = user.as_ref().map_or_default(|user| format!("Signed in as {}. ", user.address));
+        let groups = user.as_ref().map_or_default(|user| user.missing_groups.join(", "));
 
         let reason = match refusal {
             ForwardAuthRefusal::Unmatched(_) => "No rule allows this request.".to_owned(),

@@ -189,7 +189,7 @@ impl ForwardAuth {
             return Ok(identity(&catalog, at_host, &state, state.level, principal));
         }
 
-        let id = value.map(|value| value.id.to_string()).unwrap_or_default();
+        let id = value.map_or_default(|value| value.id.to_string());
         let count = self
             .identity
             .backend

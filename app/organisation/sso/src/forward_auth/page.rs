@@ -242,7 +242,7 @@ impl RefusalPage<'_> {
     pub fn not_allowed(&self) -> Reply {
         let host = self.host;
         let contact = support_contact(self.site.support.as_deref());
-        let text = match self.user.map(|user| user.missing_groups.as_slice()).unwrap_or_default() {
+        let text = match self.user.map_or_default(|user| user.missing_groups.as_slice()) {
             [] => t!("gate-ask-for-access", host = host, contact = contact),
             [group] => t!("gate-ask-for-access", "group", group = group.as_str(), contact = contact),
             groups => t!("gate-ask-for-access", "groups", groups = groups.join(", "), contact = contact),

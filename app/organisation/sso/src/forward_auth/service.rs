@@ -293,11 +293,11 @@ pub(super) fn identity(
     let user = match chosen.unwrap_or_else(|| catalog.gate().remote_user) {
         RemoteUser::Id => state.session.user.to_string(),
         RemoteUser::Email => email.clone(),
-        RemoteUser::UserName => state.account().map(|account| account.user_name.to_string()).unwrap_or_default(),
+        RemoteUser::UserName => state.account().map_or_default(|account| account.user_name.to_string()),
     };
     let name = state.account().and_then(|account| account.display_name.clone());
     let name = name.unwrap_or_else(|| principal.address.to_punycode());
-    let groups = application.map(|it| it.sent_names(principal.groups)).unwrap_or_default();
+    let groups = application.map_or_default(|it| it.sent_names(principal.groups));
     Identity { user, email, name, groups, level: level.number() }
 }
 

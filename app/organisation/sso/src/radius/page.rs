@@ -125,7 +125,7 @@ async fn unlock_application(id: Text) -> UiResult {
 async fn summarize(me: SignedIn, form: UnlockApplication) -> UiResult<ActionSummary> {
     let state = &me.state;
     let application = find_application(&UnlockApplication::state().accounts, state, form.id.text()).await?;
-    let name = application.map(|application| application.name).unwrap_or_default();
+    let name = application.map_or_default(|application| application.name);
     let summary = ActionSummary::new(t!("connect-locked", "action"));
     Ok(summary.detail(t!("connect-application"), name))
 }

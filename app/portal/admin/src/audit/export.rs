@@ -81,7 +81,7 @@ fn cells(record: AuditRecord) -> [String; COLUMNS.len()] {
         record.subject_id.unwrap_or_default(),
         record.application.unwrap_or_default(),
         record.factor.unwrap_or_default(),
-        record.level.map(|level| level.to_string()).unwrap_or_default(),
+        record.level.map_or_default(|level| level.to_string()),
         record.network.unwrap_or_default(),
         record.request_id.unwrap_or_default(),
         record.address.unwrap_or_default(),

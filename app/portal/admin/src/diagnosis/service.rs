@@ -326,7 +326,7 @@ impl DiagnosisService {
 
         let mut works_in_returning_browser = false;
         let mut limited_until = None;
-        for device in account.map(Account::known_browsers).unwrap_or_default() {
+        for device in account.map_or_default(Account::known_browsers) {
             let (_, key, window) = self.admin.emails.device_limit(address, *device);
             let until = self.admin.backend.limited_until(&key, &window, now).await?;
             works_in_returning_browser |= until.is_none();

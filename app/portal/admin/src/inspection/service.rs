@@ -267,7 +267,7 @@ impl InspectionService {
 }
 
 fn locked_applications(user: &User, catalog: &Catalog) -> Vec<String> {
-    user.account.as_ref().map(|account| catalog.locked_names(&account.organisation.radius_failures)).unwrap_or_default()
+    user.account.as_ref().map_or_default(|account| catalog.locked_names(&account.organisation.radius_failures))
 }
 
 fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {

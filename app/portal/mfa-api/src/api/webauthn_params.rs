@@ -190,7 +190,7 @@ fn header_params(headers: &HeaderMap) -> ApiResult<Option<CeremonyParams>> {
 
 /// Returns the `x-mfa-UserUUID` header. Fails if the header is missing or is not printable ASCII.
 pub fn user_header(headers: &HeaderMap) -> ApiResult<String> {
-    let raw = headers.get(USER_UUID).map(|value| value.as_bytes().trim_ascii()).unwrap_or_default();
+    let raw = headers.get(USER_UUID).map_or_default(|value| value.as_bytes().trim_ascii());
     if raw.iter().all(u8::is_ascii_graphic) { required(headers, USER_UUID) } else { Err(not_a_uuid(USER_UUID)) }
 }
 

@@ -43,7 +43,7 @@ impl AttackLog {
     pub async fn load(visitor: &Visitor) -> Result<Self, InternalError> {
         let key = tables::attack_log::<Self>(visitor.context.session.handle);
         let stored = visitor.site.records().load(&key, visitor.site.now()).await?;
-        Ok(stored.map(|(log, _)| log).unwrap_or_default())
+        Ok(stored.map_or_default(|(log, _)| log))
     }
 
     /// Returns what is stored about `factor`. It inherits nothing from another method of its kind.

@@ -20,7 +20,7 @@ impl SessionSummary {
     pub fn new(state: &SessionState) -> UiResult<Self> {
         let address = if state.account().is_some() { Some(state.address()?) } else { None };
         Ok(Self {
-            account: address.map(|address| address.map(|address| address.to_string()).unwrap_or_default()),
+            account: address.map(|address| address.map_or_default(|address| address.to_string())),
             expires_in_secs: state.now.secs_until(state.session.expires_at),
             has_factors: state.enrolled().next().is_some(),
         })

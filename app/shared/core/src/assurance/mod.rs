@@ -69,7 +69,7 @@ fn highest_level<'a>(factors: impl Iterator<Item = &'a FactorRecord>) -> FactorL
 /// Returns the account's required level. This is the highest level that its factors have ever reached, unless the owner
 /// has lowered it.
 pub fn required_level(user: &User) -> FactorLevel {
-    let remembered = user.account.as_ref().map(|account| account.required_level).unwrap_or_default();
+    let remembered = user.account.as_ref().map_or_default(|account| account.required_level);
     remembered.max(highest_level(user.factors.iter()))
 }
 

@@ -40,8 +40,10 @@ mod verify;
 pub use attempts::AttemptCounter;
 pub use context::{VerificationContext, Verified, attempts_key};
 pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError, none_if_refused};
-pub use record_key::{KIB, RecordKey};
-pub use records::{Indexed, MAX_WRITE_ATTEMPTS, Paged, Records, Update};
+pub use record_key::KIB;
+pub use record_key::RecordKey;
+pub use records::Records;
+pub use records::{Indexed, MAX_WRITE_ATTEMPTS, Paged, Update};
 pub use transaction::{ReturnsFuture, Transaction, TransactionBody};
 pub use verify::{
     CountedAttempt, count_and_verify, count_attempt, load_uncounted, refund_if_unverified, reject_not_enrolled, verify,

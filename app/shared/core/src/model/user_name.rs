@@ -43,7 +43,7 @@ impl UserName {
     pub fn derive_from(text: &str, suffix: Option<u32>) -> Self {
         let text = text.to_ascii_lowercase();
         let words: Vec<_> = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
-        let suffix = suffix.map(|suffix| suffix.to_string()).unwrap_or_default();
+        let suffix = suffix.map_or_default(|suffix| suffix.to_string());
         let mut name = text.parse::<Self>().map_or_else(|_| words.join("."), String::from);
         name.truncate(MAX_CHARS - suffix.len());
         let name = name.trim_end_matches(is_separator);

@@ -78,7 +78,7 @@ impl UserRepository {
     /// # Errors
     /// Fails if the user's record is unreadable.
     pub async fn load_or_default(&self, id: UserId, now: Timestamp) -> Result<User, InternalError> {
-        Ok(self.load(id, now).await?.map(|(user, _)| user).unwrap_or_default())
+        Ok(self.load(id, now).await?.map_or_default(|(user, _)| user))
     }
 
     /// Loads accounts in one round trip. Deleted accounts are left out. Corrupt accounts are logged and left out too.

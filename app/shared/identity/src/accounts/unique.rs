@@ -235,7 +235,7 @@ pub(super) fn current_address(user: &User) -> Option<String> {
 /// the directory.
 pub(super) fn directory_login_names(user: &User) -> Vec<String> {
     let link = user.account.as_ref().and_then(|account| account.organisation.directory.as_deref());
-    link.map(DirectoryLink::login_names).unwrap_or_default()
+    link.map_or_default(DirectoryLink::login_names)
 }
 
 /// Returns the time until which the account can restore this former address, which must be normalised.

@@ -143,7 +143,7 @@ impl AuditLog {
         limit: usize,
     ) -> Result<Paged<AuditEvent>, InternalError> {
         let mut range = IdRange {
-            low: self.oldest_kept_id().max(filter.since.map(first_id_at).unwrap_or_default()),
+            low: self.oldest_kept_id().max(filter.since.map_or_default(first_id_at)),
             high: filter.until.map_or_else(|| AFTER_ALL_IDS.to_owned(), first_id_at),
         };
         if let Some(cursor) = cursor {

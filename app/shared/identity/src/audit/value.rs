@@ -79,8 +79,8 @@ fn compare(name: &str, old: &Value, new: &Value) -> Vec<AuditValue> {
         return vec![change(old, new)];
     }
 
-    let before = old.as_array().map(Vec::as_slice).unwrap_or_default();
-    let after = new.as_array().map(Vec::as_slice).unwrap_or_default();
+    let before = old.as_array().map_or_default(Vec::as_slice);
+    let after = new.as_array().map_or_default(Vec::as_slice);
     if before.iter().chain(after).any(Value::is_object) {
         let indexes = 0..before.len().max(after.len());
         return indexes.flat_map(|index| compare(&format!("{name}[{index}]"), &old[index], &new[index])).collect();

@@ -248,7 +248,7 @@ impl AccountChange {
         match self {
             Self::FactorThrottled(factors) | Self::FactorLocked(factors) => factors,
             Self::RecoveryLinkIssued(recovery) | Self::RecoveryLinkRedeemed(recovery) => &recovery.removed,
-            _ => self.factor().map(slice::from_ref).unwrap_or_default(),
+            _ => self.factor().map_or_default(slice::from_ref),
         }
     }
 

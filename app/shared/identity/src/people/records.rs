@@ -95,7 +95,7 @@ impl PersonRow {
         Some(Self {
             display_name: account.display_name.as_deref().map(str::to_lowercase),
             user_name: account.user_name.to_string(),
-            address: address.as_ref().map(|address| address.to_string().to_lowercase()).unwrap_or_default(),
+            address: address.as_ref().map_or_default(|address| address.to_string().to_lowercase()),
             addresses: address.iter().chain(account.address_history()).map(EmailAddress::normalized).collect(),
             groups: account.organisation.groups.clone(),
             standing: standing(user),

@@ -103,7 +103,7 @@ impl SessionService {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn load_state(&self, context: &SessionContext) -> Result<SessionState> {
         let now = self.backend.now();
-        let user = self.load_user(context, now).await?.map(|(user, _)| user).unwrap_or_default();
+        let user = self.load_user(context, now).await?.map_or_default(|(user, _)| user);
         Ok(self.session_state(context, user, now))
     }
 

@@ -11,7 +11,7 @@ pub const FORM: &str = "application/x-www-form-urlencoded";
 
 /// Whether the body of a request has this media type. Ignores case and parameters.
 pub fn is(headers: &HeaderMap, media_type: &str) -> bool {
-    let declared = headers.get(header::CONTENT_TYPE).map(HeaderValue::as_bytes).unwrap_or_default();
+    let declared = headers.get(header::CONTENT_TYPE).map_or_default(HeaderValue::as_bytes);
     let essence = declared.split(|byte| *byte == b';').next().unwrap_or_default();
     essence.trim_ascii().eq_ignore_ascii_case(media_type.as_bytes())
 }

@@ -63,7 +63,7 @@ pub(super) fn section(document: Document<'_>, area: &Area, reader: &Reader) -> O
                         <h3>"Try a whole application"</h3>
                         <p>
                             "The example shop also has email codes and passkeys. Run it in a copy of Postern’s source code "
-                            "with Node 20 or later, and open "<code>"http://localhost:4000"</code>"."
+                            "with Node 26 or later, and open "<code>"http://localhost:4000"</code>"."
                         </p>
                     </div>
                     <div class="examples"><CodeSnippet id="shop" title="Bash" code=shop /></div>

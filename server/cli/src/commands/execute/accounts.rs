@@ -105,7 +105,7 @@ async fn invite(admin: &Admin, args: InviteArgs) -> Result<Output> {
     if let [invitee] = invitees.as_slice() {
         let warning = service.preview_list(invitees.clone()).await?.report.external_warning(1);
         let proposal = service.propose_user_names(&invitees).await?.pop();
-        let advice = proposal.map(|(address, name)| text::proposed_user_name(&address, &name)).unwrap_or_default();
+        let advice = proposal.map_or_default(|(address, name)| text::proposed_user_name(&address, &name));
         let output = invitation_output(admin, &invitee.address, &service.invite(invitee.clone()).await?).await?;
         return Ok(Output { text: text::lines(warning) + &output.text + &advice, ..output });
     }

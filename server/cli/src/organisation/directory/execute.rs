@@ -63,7 +63,7 @@ pub async fn summarize(admin: &Management) -> postern_management::Result<Output>
         is_connected: admin.directory().status().await?.is_some(),
         linked_accounts: admin.directory().linked_accounts().await?,
         contested_names: admin.directory().contested_names().await?,
-        problems: admin.directory().report().await?.map(|report| report.problems).unwrap_or_default(),
+        problems: admin.directory().report().await?.map_or_default(|report| report.problems),
     };
     Ok(Output::done_with(&summary))
 }

@@ -430,7 +430,7 @@ fn submissions(page: &TestResponse, method: &str) -> Vec<Submission> {
 /// Returns the path of a URL and those query parameters that identify a page. Filters and sort orders are ignored,
 /// because their combinations would give too many pages to crawl.
 fn page_identity(url: &str) -> (String, Vec<(String, String)>) {
-    let query = url.split_once('?').map(|(_, query)| query).unwrap_or_default();
+    let query = url.split_once('?').map_or_default(|(_, query)| query);
     let parameters = parse(query.as_bytes()).into_owned();
     let distinctive = parameters.filter(|(name, _)| ["id", "tab", "action", "select", "rule"].contains(&name.as_str()));
     (without_query(url).to_owned(), distinctive.collect())

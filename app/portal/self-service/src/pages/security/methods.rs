@@ -73,7 +73,7 @@ async fn summarize_approve_passkey(me: SignedIn, form: ApprovePasskey) -> UiResu
     let state = &me.state;
     let approval_code = form.approval_code.text();
     let key = passkey::find_by_approval_code(state.enrolled(), approval_code);
-    let name = key.map(|key| key.name.as_str()).unwrap_or_default();
+    let name = key.map_or_default(|key| key.name.as_str());
     let summary = ActionSummary::new(t!("step-up-action-approve-key"));
     Ok(summary.detail(t!("step-up-factor"), name).detail(t!("admin-approval-code"), approval_code))
 }

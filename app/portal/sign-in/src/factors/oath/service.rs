@@ -82,7 +82,7 @@ impl<S: OathSetting> Status<S> {
         match self {
             Self::None => S::default(),
             Self::Pending(enrolment) => enrolment.setting,
-            Self::Enrolled(factors) => factors.first().map(|(_, setting)| *setting).unwrap_or_default(),
+            Self::Enrolled(factors) => factors.first().map_or_default(|(_, setting)| *setting),
         }
     }
 }

@@ -90,7 +90,7 @@ async fn show_new_codes(
     } else {
         service.generate(&account).await?
     };
-    let address = visitor.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
+    let address = visitor.state().await?.address()?.map_or_default(|address| address.to_string());
     let href = next.to_owned();
     let page = view! { <RecoveryCodesPage set portal=site().name() origin=site().origin() address added href /> };
     Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))

@@ -294,7 +294,7 @@ impl TryFrom<PortablePasskey> for State {
         if !(1..=MAX_ID_BYTES).contains(&key.id.0.len()) {
             return Err(PortablePasskeyError::Id);
         }
-        let user_handle = key.user_handle.map(|handle| handle.0).unwrap_or_default();
+        let user_handle = key.user_handle.map_or_default(|handle| handle.0);
         if user_handle.len() > MAX_USER_HANDLE_BYTES {
             return Err(PortablePasskeyError::UserHandle);
         }

@@ -41,7 +41,8 @@ pub use counter::{Count, Quota, Tally, Window};
 pub use durability::Durability;
 pub use error::{Result, StoreError};
 pub use job::{JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
-pub use key::{IndexRange, Key, Order, PORTAL_SLOT};
+pub use key::Key;
+pub use key::{IndexRange, Order, PORTAL_SLOT};
 pub use scan::{Content, Scan, Scope, StoredValue, is_long_lived};
 
 /// The database. Unless it is [deferred](Durability::Deferred), a write returns once it is

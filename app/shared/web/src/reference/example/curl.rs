@@ -25,7 +25,7 @@ pub(super) fn write(request: &Request<'_>) -> String {
 /// lets one example follow another. The second command sends no session cookie, because the portal refuses to start a
 /// session for a request with the cookie of one that has ended.
 fn start_session(request: &Request<'_>) -> String {
-    let demo = request.demo_cookie.as_ref().map(|cookie| format!(" -b {cookie}")).unwrap_or_default();
+    let demo = request.demo_cookie.as_ref().map_or_default(|cookie| format!(" -b {cookie}"));
     let curl = format!("curl -sf {}{SESSION}{demo}", request.origin);
     format!("{curl} \\\n  -b cookies.txt -c cookies.txt > /dev/null ||\n{curl} \\\n  -c cookies.txt > /dev/null\n\n")
 }

@@ -1,4 +1,4 @@
-//! Writes an example as a JavaScript module for Node 20 or later.
+//! Writes an example as a JavaScript module for Node 26 or later.
 
 use super::{HeaderValue, Request, SESSION, literal};
 

@@ -101,7 +101,7 @@ pub async fn gate_cookie(browser: &Visitor, url: &str) -> forward_auth::Result<S
     let target: Target = url.parse().expect(url);
     let cookie =
         portal.organisation.forward_auth.issue_cookie(&target, &Method::get(), &state, browser.context.network).await?;
-    Ok(cookie.map(|cookie| cookie.value).unwrap_or_default())
+    Ok(cookie.map_or_default(|cookie| cookie.value))
 }
 
 /// Asks forward auth about a request, as a proxy does.
