@@ -118,6 +118,11 @@ pub(crate) fn pages(services: &Services, process: &Arc<dyn Process>) -> Router {
         .merge(forward_auth::pages(organisation.forward_auth.clone()))
         .merge(oidc::pages(organisation.oidc.clone()))
         .merge(postern_sso::radius::pages(organisation.radius.clone(), services.accounts.clone()))
+        .merge(postern_sso::shared_account::pages(
+            services.identity.clone(),
+            services.applications.clone(),
+            services.monitor.clone(),
+        ))
         .merge(postern_console::pages(&organisation.management, services.passkeys.clone(), Arc::clone(process)))
         .merge(postern_setup::pages(organisation.setup.clone(), Arc::clone(process)))
 }

@@ -40,3 +40,22 @@ test("employee opens three applications, steps up and finds that in the console,
   await expect(page.getByRole("status")).toContainText("The sample company was reset");
   await page.close();
 });
+
+test("employee copies the code of a shared account with two clicks", async ({ browser, portal }) => {
+  const page = await browser.newPage({ baseURL: portal.origin, permissions: ["clipboard-read", "clipboard-write"] });
+  await page.goto("/");
+  await page.getByRole("button", { name: "Sign in as an employee" }).click();
+  await expect(page.locator("a.tile").first()).toBeVisible();
+  // With the page's timers stopped, it does not reload if the code expires meanwhile.
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(60_000);
+
+  await page.locator("a.tile").filter({ hasText: "Office supplies" }).click();
+  await page.getByRole("button", { name: "Copy code" }).click();
+
+  await expect(page.getByText("Copied")).toBeVisible();
+  const shown = (await page.locator("#code").innerText()).replace(/\D/gu, "");
+  expect(shown).toHaveLength(6);
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(shown);
+  await page.close();
+});

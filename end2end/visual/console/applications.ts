@@ -74,6 +74,24 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-application-new-proxy-refused");
   },
 
+  async "shared accounts"(admin, checkpoint) {
+    await admin.fill();
+    await admin.go("/applications/new/shared-account");
+    await checkpoint("console-shared-account-new");
+    const fields = { name: "Registrar", url: "https://registrar.example.com", everyone: ["true"] };
+    await admin.submit("applications/add-shared-account", { ...fields, totp_secret: "GEZDGNBV" });
+    await checkpoint("console-shared-account-refused");
+    await admin.submit("applications/add-shared-account", { totp_secret: "GEZDGNBVGY3TQOJQ" });
+    await expect(admin.page.locator("#code")).toBeVisible();
+    await checkpoint("console-shared-account-added");
+    await admin.go("/applications/settings?id=Registrar");
+    await checkpoint("console-shared-account-settings");
+    await admin.page.goto("/account/code?id=Registrar");
+    await checkpoint("shared-account-code");
+    await admin.page.goto("/account/code?id=Registrar&since=0");
+    await checkpoint("shared-account-paused");
+  },
+
   async "applications with RADIUS"(admin, checkpoint) {
     await admin.fill();
     await admin.go("/applications/new/radius");

@@ -33,6 +33,7 @@ postern_web::pages! {
     NEW_PROXY_APPLICATION = "/admin/applications/new/reverse-proxy";
     NEW_OPENID_APPLICATION = "/admin/applications/new/openid-connect";
     NEW_RADIUS_APPLICATION = "/admin/applications/new/radius";
+    NEW_SHARED_ACCOUNT = "/admin/applications/new/shared-account";
     APPLICATION_ICON = "/admin/applications/icon";
     APPLICATION_SETTINGS = "/admin/applications/settings";
     CHECK_ACCESS = "/admin/applications/check";
@@ -77,6 +78,7 @@ pub(crate) const GUIDE_OF_PAGE: &[(Page, &str)] = &[
     (NEW_PROXY_APPLICATION, "administer/forward-auth"),
     (NEW_OPENID_APPLICATION, "administer/openid-connect"),
     (NEW_RADIUS_APPLICATION, "administer/radius"),
+    (NEW_SHARED_ACCOUNT, "administer/shared-accounts"),
     (PATH_RULE, "administer/access#add-a-path-rule"),
     (APPLICATION_ICON, "administer/branding#give-an-application-an-icon"),
     (AUDIT, "administer/audit-log"),

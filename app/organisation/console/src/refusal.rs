@@ -40,6 +40,7 @@ pub fn explain(refusal: &ManagementRefusal) -> String {
         InvalidField::Algorithm => t!("console-app-algorithm"),
         InvalidField::RadiusClients => t!("console-radius-clients"),
         InvalidField::RadiusGroups => t!("console-sent-groups", "attribute"),
+        InvalidField::TotpSecret(_) => t!("console-totp-secret"),
         InvalidField::SendGroups => {
             let count = SentGroups::MAX_ENTRIES;
             return t!("console-sent-groups", "invalid", count = count, length = SentGroup::MAX_NAME_LEN);
@@ -50,6 +51,7 @@ pub fn explain(refusal: &ManagementRefusal) -> String {
         InvalidField::Who => return t!("console-access-too-many", count = MAX_MEMBERS),
         InvalidField::LevelFrom => return t!("console-access-invalid-date"),
         InvalidField::ShadowedPath(_)
+        | InvalidField::SharedAccountLevel
         | InvalidField::RuleForAllPaths
         | InvalidField::GrantedScopeNotAllowed(_)
         | InvalidField::SentGroupsNotAllowed => return field.expectation(),

@@ -87,6 +87,9 @@ impl Names {
                 if new.is_some() { t!("console-trial", "new-icon") } else { t!("console-trial", "no-icon") }
             }));
         }
+        if name == "totp_secret" {
+            return vec![t!("console-totp-secret", "entered")];
+        }
         if event.action == Action::SessionsEnded {
             let is_all = name == "device" && old.as_deref() == Some("all");
             return Vec::from_iter(if is_all { Some(t!("console-trial", "all-devices")) } else { old.clone() });
@@ -208,6 +211,7 @@ fn label(name: &str) -> String {
         "radius_groups" => t!("console-sent-groups", "attribute"),
         "radius_clients" => t!("console-radius-clients"),
         "require_message_authenticator" => t!("console-trial", "message-authenticator"),
+        "totp_secret" => t!("console-totp-secret"),
         "icon" => t!("console-app-icon"),
         "device" => t!("console-trial", "device"),
         "admin_token" => t!("console-trial", "admin-tokens"),

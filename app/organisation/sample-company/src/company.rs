@@ -93,6 +93,12 @@ pub(super) static MONITORING: Application =
 /// An application that uses RADIUS. It is only for the console to show, and visitors cannot open it.
 pub(super) static VPN: Application = Application::new("vpn", "VPN", "The office network", &["sales", "support"], 2);
 
+/// Accounts at other sites. The demo's employee can get the codes of both, and needs her passkey for the first.
+pub(super) static SHARED_ACCOUNTS: [Application; 2] = [
+    Application::new("registrar", "Domain registrar", "Our domain names", &["finance", "it"], 3),
+    Application::new("supplies", "Office supplies", "The team’s account at the shop", &[STAFF], 2),
+];
+
 /// A person's strongest way to sign in.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Method {

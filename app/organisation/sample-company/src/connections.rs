@@ -1,6 +1,10 @@
-//! How the sample applications are connected: with OpenID Connect, behind a reverse proxy, or with RADIUS.
+//! How the sample applications are connected: with OpenID Connect, behind a reverse proxy, with RADIUS, or as
+//! shared accounts.
 
+use data_encoding::BASE32_NOPAD;
 use postern_applications::{ApplicationFields, PathRuleFields};
+use postern_core::model::Secret;
+use postern_core::port::Entropy;
 use postern_core::rules::level;
 
 use super::client::{page_path, start_path};
@@ -35,4 +39,10 @@ pub(super) fn reverse_proxy(origin: &str, slug: &str) -> ApplicationFields {
 
 pub(super) fn radius() -> ApplicationFields {
     ApplicationFields { radius_clients: Some(vec![RADIUS_CLIENT.to_owned()]), ..ApplicationFields::default() }
+}
+
+/// Returns the settings of a shared account. Its site does not exist, so it has no address.
+pub(super) fn shared_account(entropy: &dyn Entropy) -> ApplicationFields {
+    let secret = Secret::new(BASE32_NOPAD.encode(&entropy.id::<[u8; 16]>()));
+    ApplicationFields { totp_secret: Some(secret), ..ApplicationFields::default() }
 }

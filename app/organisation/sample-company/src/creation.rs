@@ -19,7 +19,7 @@ use tracing::subscriber::NoSubscriber;
 
 use super::company::{
     APPLICATIONS, Application, DOMAIN, EMPLOYEE, EMPLOYEE_PROFILE, GROUPS, Group, HISTORY_DAYS, MONITORING, PEOPLE,
-    REPORTS, VPN,
+    REPORTS, SHARED_ACCOUNTS, VPN,
 };
 use super::history::History;
 use super::inventory::import_tokens;
@@ -133,7 +133,7 @@ impl<'a> Creation<'a> {
     }
 
     /// Registers the sample reverse proxy and RADIUS applications, which exist only to be seen in the console. Each is
-    /// skipped if a visitor has already used its host or address.
+    /// skipped if a visitor has already used its host or address. Then registers the shared accounts.
     async fn register_examples(&self, simulation: &Simulation, registrations: &Registrations) -> Result<()> {
         let proxy = connections::reverse_proxy(&self.portal.settings.origin, MONITORING.slug);
         for (application, connection) in [(&MONITORING, proxy), (&VPN, connections::radius())] {
@@ -144,6 +144,9 @@ impl<'a> Creation<'a> {
                 )) => {}
                 Err(error) => return Err(error),
             }
+        }
+        for account in &SHARED_ACCOUNTS {
+            register(simulation, account, connections::shared_account(&*self.portal.entropy), registrations).await?;
         }
         Ok(())
     }

@@ -10,6 +10,7 @@
 //! | [`icons`] | the route of the applications' uploaded icons |
 //! | [`oidc`] | the OpenID provider |
 //! | [`radius`] | codes over RADIUS, for SSH servers and VPNs |
+//! | [`shared_account`] | the page with the code of a team's account at another site |
 //!
 //! Tests are beside the code, and in `app/tests/integration/organisation/sso`, `server/tests/http/organisation/sso` and
 //! `end2end/tests/sso`.
@@ -25,6 +26,7 @@ pub mod forward_auth;
 pub mod icons;
 pub mod oidc;
 pub mod radius;
+pub mod shared_account;
 
 use postern_applications::Registry;
 use postern_web::ui::SiteOrganisation;

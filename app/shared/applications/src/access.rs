@@ -281,11 +281,14 @@ pub struct ApplicationVerdict {
     /// What the application is for, in an administrator's words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// The URL at which people open the application. It can be null only if the application uses RADIUS.
+    /// The URL at which people open the application. It can be null only for RADIUS or a shared account.
     pub url: Option<String>,
     /// Whether the application verifies codes over RADIUS. Such an application cannot be opened in a browser.
     #[serde(default)]
     pub uses_radius: bool,
+    /// Whether the application is a shared account, whose code people get from Postern. `url` is then the other site.
+    #[serde(default)]
+    pub is_shared_account: bool,
     /// Whether the account can open `url` or, if the application uses RADIUS, sign in to it.
     pub access: AccessVerdict,
     /// The deadline (RFC 3339) for the account to add a stronger factor. From that time, the application will require a
@@ -324,8 +327,8 @@ impl Catalog {
         }
     }
 
-    /// Returns a verdict on the account's access to each application that has a start page or uses RADIUS. Applications
-    /// that are entirely public are left out.
+    /// Returns a verdict on the account's access to each application that has a start page, uses RADIUS or is a shared
+    /// account. Applications that are entirely public are left out.
     pub fn verdicts(&self, principal: &Principal, now: Timestamp) -> Vec<ApplicationVerdict> {
         let verdict = |application: &Application| {
             let (url, access) = self.explain_start(application, principal, now)?;
@@ -333,12 +336,14 @@ impl Catalog {
 
             let url = application.url.clone().or(url);
             let uses_radius = application.radius().is_some();
-            (url.is_some() || uses_radius).then(|| ApplicationVerdict {
+            let is_shared_account = application.shared_account().is_some();
+            (url.is_some() || uses_radius || is_shared_account).then(|| ApplicationVerdict {
                 id: application.id.clone(),
                 name: application.name.clone(),
                 description: application.description.clone(),
                 url,
                 uses_radius,
+                is_shared_account,
                 needs_factor_by: upcoming.map(|upcoming| upcoming.from.rfc3339()),
                 access,
             })
@@ -414,7 +419,9 @@ impl Catalog {
             Connection::OpenId(openid) => {
                 return Some((openid.origin(), principal.explain(&application.requirement, now)));
             }
-            Connection::Radius(_) => return Some((None, principal.explain_application(application, now))),
+            Connection::Radius(_) | Connection::SharedAccount(_) => {
+                return Some((None, principal.explain_application(application, now)));
+            }
             Connection::ReverseProxy(proxy) => proxy,
         };
 

@@ -1,12 +1,14 @@
 //! The model of an application, which is a website or service that people open with their Postern account.
 //!
 //! An application has a *requirement*, which says who is admitted and at which level. It also has a *connection*, which
-//! is the protocol that it uses to talk to Postern: OpenID Connect, forward auth or RADIUS.
+//! is the protocol that it uses to talk to Postern: OpenID Connect, forward auth or RADIUS. A shared account is a site
+//! that never talks to Postern, and whose codes Postern shows to the people who are admitted.
 
 use std::collections::BTreeSet;
 
 use crate::rules::{Member, Requirement, Rules};
 use itertools::Itertools as _;
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::{FactorLevel, GroupName, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -67,6 +69,8 @@ pub enum Connection<G = GroupName> {
     ReverseProxy(ProxyConnection<G>),
     /// The application is a RADIUS client (RFC 2865).
     Radius(RadiusConnection),
+    /// The application is an account at another site, with this TOTP secret.
+    SharedAccount(SharedSecret),
 }
 
 impl<G> Connection<G> {
@@ -74,7 +78,7 @@ impl<G> Connection<G> {
     pub const fn has_secret(&self) -> bool {
         match self {
             Self::OpenId(openid) => !openid.is_public(),
-            Self::ReverseProxy(_) => false,
+            Self::ReverseProxy(_) | Self::SharedAccount(_) => false,
             Self::Radius(_) => true,
         }
     }
@@ -156,6 +160,7 @@ impl<G> Application<G> {
             Connection::OpenId(openid) => Connection::OpenId(openid.clone()),
             Connection::ReverseProxy(proxy) => Connection::ReverseProxy(proxy.map_groups(convert)),
             Connection::Radius(radius) => Connection::Radius(radius.clone()),
+            Connection::SharedAccount(secret) => Connection::SharedAccount(secret.clone()),
         };
         self.with(convert, connection)
     }
@@ -180,6 +185,11 @@ impl<G> Application<G> {
     pub const fn radius(&self) -> Option<&RadiusConnection> {
         if let Connection::Radius(radius) = &self.connection { Some(radius) } else { None }
     }
+
+    /// Returns the TOTP secret if the application is a shared account.
+    pub const fn shared_account(&self) -> Option<&SharedSecret> {
+        if let Connection::SharedAccount(secret) = &self.connection { Some(secret) } else { None }
+    }
 }
 
 impl Application {
@@ -195,7 +205,7 @@ impl Application {
         self.url.clone().or_else(|| match &self.connection {
             Connection::OpenId(openid) => openid.origin(),
             Connection::ReverseProxy(proxy) => proxy.urls().first().map(ToString::to_string),
-            Connection::Radius(_) => None,
+            Connection::Radius(_) | Connection::SharedAccount(_) => None,
         })
     }
 
@@ -253,7 +263,7 @@ impl Application {
         Some(self.with(&|name: &GroupName| Some(name.clone()), self.openid()?.clone()))
     }
 
-    /// Returns the application's rules for forward auth, or `None` if it uses OpenID Connect or RADIUS.
+    /// Returns the application's rules for forward auth, or `None` if it has another kind of connection.
     pub fn rules(&self) -> Option<Rules> {
         Some(self.proxy()?.rules(&self.requirement))
     }

@@ -6,8 +6,10 @@ use std::time::Duration;
 
 use crate::rules::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use data_encoding::BASE64URL_NOPAD;
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{Secret, TimeZone, Timestamp};
+use postern_core::rules::level::{PASSKEY, SECOND_FACTOR};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use utoipa::ToSchema;
@@ -43,9 +45,10 @@ const REFRESH_LIFETIMES: RangeInclusive<Duration> = Duration::from_hours(1)..=Du
 
 /// The settings of an application.
 ///
-/// Give exactly one of `hosts` (forward auth), `redirect_uris` (OpenID Connect) and `radius_clients` (RADIUS). When you
-/// create an application, a field that is missing or null gets its default. When you change an application, such a
-/// field keeps its value, and an empty string or list removes the setting. Unknown fields are refused.
+/// Give exactly one of `hosts` (forward auth), `redirect_uris` (OpenID Connect), `radius_clients` (RADIUS) and
+/// `totp_secret` (a shared account). When you create an application, a field that is missing or null gets its default.
+/// When you change an application, such a field keeps its value, and an empty string or list removes the setting.
+/// Unknown fields are refused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = ApplicationSettings, example = json!({
@@ -63,7 +66,7 @@ pub struct ApplicationFields {
     /// Who is admitted. Each entry is `group:name`, `account:id`, `@domain` or `everyone`. You can also give an email
     /// address, which is stored as the id of the account that has it. Default: nobody.
     pub who: Option<Vec<String>>,
-    /// The minimum level, 1 to 3. Default: 2.
+    /// The minimum level, 1 to 3. Default: 2, or 3 for a shared account.
     pub level: Option<u8>,
     /// The day (in `portal.time_zone`) or the time at which a higher `level` takes effect. Without this field, `level`
     /// applies at once. To cancel a scheduled increase, send an empty string and leave out `level`.
@@ -113,6 +116,10 @@ pub struct ApplicationFields {
     pub require_message_authenticator: Option<bool>,
     /// RADIUS: the attribute that carries the groups, `class` or `filter-id`. Default: none.
     pub radius_groups: Option<String>,
+    /// Shared account: the other site's TOTP secret, as a key or an `otpauth://` link. No response contains it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, write_only)]
+    pub totp_secret: Option<Secret<String>>,
 }
 
 /// An access rule for one path of an application. If you leave out `who`, `level` or `fresh`, the rule uses the
@@ -161,7 +168,9 @@ impl ApplicationFields {
         if non_blank(self.level_from.as_ref()).is_some() {
             return Err(InvalidField::LevelFrom);
         }
-        let connection = if self.hosts.is_some() {
+        let connection = if let Some(text) = &self.totp_secret {
+            Connection::SharedAccount(self.shared_account(parse_totp_secret(text)?)?)
+        } else if self.hosts.is_some() {
             Connection::ReverseProxy(self.proxy()?)
         } else if self.radius_clients.is_some() {
             let secret = secret.filter(|it| it.len() >= MIN_RADIUS_SECRET_BYTES).ok_or(InvalidField::RadiusSecret)?;
@@ -188,6 +197,10 @@ impl ApplicationFields {
             Connection::Radius(_) if upcoming_level.is_some() => return Err(InvalidField::RadiusLevel),
             Connection::Radius(radius) => {
                 Connection::Radius(fields.radius(radius.secret.clone(), radius.previous_secret.clone())?)
+            }
+            Connection::SharedAccount(saved) => {
+                let new = fields.totp_secret.as_ref().map(parse_totp_secret).transpose()?;
+                Connection::SharedAccount(fields.shared_account(new.unwrap_or_else(|| saved.clone()))?)
             }
         };
 
@@ -256,11 +269,15 @@ impl ApplicationFields {
             radius_clients: self.radius_clients.or(other.radius_clients),
             require_message_authenticator: self.require_message_authenticator.or(other.require_message_authenticator),
             radius_groups: self.radius_groups.or(other.radius_groups),
+            totp_secret: self.totp_secret.or(other.totp_secret),
         }
     }
 
     fn application(&self, id: String, source: Source, connection: Connection) -> Result<Application, InvalidField> {
         let fresh = self.fresh.filter(|secs| *secs > 0);
+        let is_shared_account = matches!(connection, Connection::SharedAccount(_));
+        refuse_given(&[("totp_secret", self.totp_secret.is_some() && !is_shared_account)])?;
+        let default_level = if is_shared_account { PASSKEY } else { DEFAULT_LEVEL };
         let application = Application {
             id,
             source,
@@ -272,7 +289,7 @@ impl ApplicationFields {
             )?,
             url: optional(non_blank(self.url.as_ref()), web_url, InvalidField::Url)?,
             requirement: Requirement {
-                level: optional(self.level, level, InvalidField::Level)?.unwrap_or(DEFAULT_LEVEL),
+                level: optional(self.level, level, InvalidField::Level)?.unwrap_or(default_level),
                 max_age: optional(fresh, max_age, InvalidField::Fresh)?,
                 members: optional(self.who.as_deref(), members, InvalidField::Who)?.unwrap_or_default(),
                 allows_app_passwords: self.allow_app_passwords.unwrap_or_default(),
@@ -397,6 +414,18 @@ impl ApplicationFields {
         })
     }
 
+    /// Returns `secret` if the other settings fit a shared account.
+    fn shared_account(&self, secret: SharedSecret) -> Result<SharedSecret, InvalidField> {
+        self.refuse_openid_settings()?;
+        self.refuse_proxy_settings()?;
+        self.refuse_radius_settings()?;
+        refuse_given(&[("send_groups", self.send_groups.as_ref().is_some_and(|groups| !groups.is_empty()))])?;
+        if self.level.is_some_and(|level| level < SECOND_FACTOR) {
+            return Err(InvalidField::SharedAccountLevel);
+        }
+        Ok(secret)
+    }
+
     fn refuse_openid_settings(&self) -> Result<(), InvalidField> {
         refuse_given(&[
             ("redirect_uris", self.redirect_uris.is_some()),
@@ -453,8 +482,13 @@ impl PathRuleFields {
 /// Lists the settings that differ between two versions of an application, for the audit log. Secrets are never
 /// included.
 pub fn changed_values(before: Option<&Application>, after: Option<&Application>) -> Vec<AuditValue> {
+    let [old_secret, new_secret] = [before, after].map(|it| it.and_then(Application::shared_account));
     let [before, after] = [before, after].map(|it| serde_json::json!(it.map(ApplicationFields::from)));
-    AuditValue::differences(&before, &after)
+    let mut values = AuditValue::differences(&before, &after);
+    if new_secret.is_some() && new_secret != old_secret {
+        values.push(AuditValue::change("totp_secret", None, Some("(hidden)")));
+    }
+    values
 }
 
 impl From<&Application> for ApplicationFields {
@@ -490,6 +524,7 @@ impl From<&Application> for ApplicationFields {
             radius_clients: radius.map(|radius| texts(&radius.clients)),
             require_message_authenticator: radius.map(|radius| radius.requires_message_authenticator),
             radius_groups: radius.and_then(|radius| radius.group_attribute).map(|it| it.name().to_owned()),
+            totp_secret: None,
         }
     }
 }
@@ -553,6 +588,10 @@ fn check_allowed_scopes(application: &Application) -> Result<(), InvalidField> {
         return Err(InvalidField::SentGroupsNotAllowed);
     }
     Ok(())
+}
+
+fn parse_totp_secret(text: &Secret<String>) -> Result<SharedSecret, InvalidField> {
+    text.expose().parse().map_err(InvalidField::TotpSecret)
 }
 
 fn scopes(names: &[String]) -> Option<Scopes> {

@@ -1,5 +1,7 @@
 //! The error for an invalid setting of an application. It names the setting, and says which values are accepted.
 
+use postern_core::factor::shared_secret::SecretError;
+use postern_identity::i18n;
 use serde::{Deserialize, Serialize};
 
 use crate::sent_groups::{SentGroup, SentGroups};
@@ -71,6 +73,10 @@ pub enum InvalidField {
     RadiusLevel,
     /// The shared secret of a RADIUS application is missing or too short.
     RadiusSecret,
+    /// The TOTP secret of a shared account cannot be used, for this reason.
+    TotpSecret(SecretError),
+    /// A shared account would be open at level 1.
+    SharedAccountLevel,
     /// The named setting belongs to another kind of connection, such as `hosts` in an OpenID Connect application.
     OfOtherConnection(String),
 }
@@ -83,7 +89,7 @@ impl InvalidField {
             Self::Description => "description",
             Self::Url => "url",
             Self::Who => "who",
-            Self::Level | Self::RadiusLevel => "level",
+            Self::Level | Self::RadiusLevel | Self::SharedAccountLevel => "level",
             Self::LevelFrom => "level_from",
             Self::Fresh => "fresh",
             Self::SendGroups => "send_groups",
@@ -103,6 +109,7 @@ impl InvalidField {
             Self::RadiusClients => "radius_clients",
             Self::RadiusGroups => "radius_groups",
             Self::RadiusSecret => "secret",
+            Self::TotpSecret(_) => "totp_secret",
             Self::OfOtherConnection(name) => name,
         }
     }
@@ -140,6 +147,8 @@ impl InvalidField {
             Self::RadiusGroups => t!("application-expects-radius-groups"),
             Self::RadiusLevel => t!("application-expects-radius-level"),
             Self::RadiusSecret => t!("application-expects-radius-secret"),
+            Self::TotpSecret(error) => i18n::secret_error(*error),
+            Self::SharedAccountLevel => t!("application-expects-shared-account-level"),
             Self::OfOtherConnection(_) => t!("application-expects-other-connection"),
         }
     }

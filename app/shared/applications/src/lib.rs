@@ -14,6 +14,7 @@
 //! | [`rules`] | which requests a rule matches, and who may send them |
 //! | `application` | the settings that all applications have |
 //! | `openid`, `scope`, `algorithm`, `proxy`, `radius` | the connections: OpenID Connect, a reverse proxy or RADIUS |
+//! | `shared_code` | the codes of shared accounts |
 //! | `icon` | the uploaded icon of an application |
 //! | `recipe` | the recipe with which an application was added |
 //! | `restriction` | the stricter settings that older OpenID grants must still meet |
@@ -64,6 +65,7 @@ mod rule_index;
 pub mod rules;
 mod scope;
 mod sent_groups;
+mod shared_code;
 pub mod tables;
 mod warnings;
 
@@ -88,6 +90,7 @@ pub use registry::{Registry, ReloadError};
 pub use restriction::Restriction;
 pub use scope::{Scope, Scopes};
 pub use sent_groups::{SentGroup, SentGroups};
+pub use shared_code::SharedCode;
 pub use tables::RefusedRequest;
 pub use warnings::Warning;
 

@@ -40,8 +40,8 @@ const EVENTS_PER_COMMIT: usize = 200;
 /// Provides the current catalog, and changes the stored applications and groups. Clones share the same catalog.
 #[derive(Clone)]
 pub struct Registry {
-    backend: Arc<Backend>,
-    audit: AuditLog,
+    pub(crate) backend: Arc<Backend>,
+    pub(crate) audit: AuditLog,
     state: Arc<RwLock<State>>,
     /// A lock that is held while the records are loaded, so that a slow load cannot overwrite the result of a newer
     /// one.

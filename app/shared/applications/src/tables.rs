@@ -123,3 +123,9 @@ pub(crate) fn refused_requests(id: &str) -> RecordKey<RefusedRequest> {
 pub fn radius_attempts(account: UserId, application: &str) -> Key {
     Key::new(accounts::tables::slot(account), format_args!("tries/radius/{application}"))
 }
+
+/// When the audit log last recorded that a person got a code of a shared account. The command line has no `person`.
+pub(super) fn code_shown(application: &str, person: Option<UserId>) -> RecordKey<Timestamp> {
+    let person = person.map_or_default(String::from);
+    RecordKey::new(slot(), format_args!("code-shown/{application}/{person}"), KIB)
+}

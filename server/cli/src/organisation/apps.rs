@@ -1,11 +1,15 @@
 //! The arguments of `postern apps` and `postern groups`.
 
+use std::fs::File;
+use std::io::{self, Read};
+
 use clap::{ArgGroup, Args, Subcommand};
 use itertools::Itertools;
 use postern_applications::rules::Member;
 use postern_applications::{ApplicationFields, PathRuleFields};
-use postern_core::model::GroupName;
+use postern_core::model::{GroupName, Secret};
 use postern_identity::settings::parse::{self, NEVER};
+use postern_web::ui::decode_text;
 use serde::{Deserialize, Serialize};
 
 use crate::arguments::Confirmed;
@@ -14,16 +18,17 @@ use crate::examples;
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AppsCommand {
-    /// Adds an application. Every account may open it, unless you restrict it with --group or --who
-    #[command(group = ArgGroup::new("connection").args(["recipe", "hosts", "redirect_uris", "radius_clients"]).required(true))]
+    /// Adds an application. Every account may open it, unless it is a shared account or you give --group or --who
+    #[command(group = ArgGroup::new("connection").args(["recipe", "hosts", "redirect_uris", "radius_clients", "totp_secret"]).required(true))]
     #[command(
-        override_usage = "postern apps add <NAME> <--recipe|--host|--redirect-uri|--radius-client>\n       [OPTIONS]"
+        override_usage = "postern apps add <NAME> [OPTIONS]\n       <--recipe|--host|--redirect-uri|--radius-client|--totp-secret-file>"
     )]
     #[command(after_help = examples(&[
         "apps add Cloud --recipe nextcloud --url cloud.example.org --admin ada",
         "apps add Wiki --host wiki.example.org --group staff",
         "apps add Forge --redirect-uri https://forge.example.org/callback",
         "apps add SSH --radius-client 10.0.0.0/24 --group it",
+        "apps add Registrar --totp-secret-file secret.txt --group it",
     ]))]
     Add {
         /// The name that people see
@@ -49,7 +54,13 @@ pub enum AppsCommand {
     List,
     /// Shows an application's settings, and the requests that Postern has recently refused for it
     #[command(after_help = examples(&["apps show Wiki"]))]
-    Show(App),
+    Show {
+        #[command(flatten)]
+        application: App,
+        /// Prints only the TOTP secret of a shared account. The audit log records this
+        #[arg(long)]
+        totp_secret: bool,
+    },
     /// Prints an access review as CSV: who can open what, and why
     #[command(after_help = examples(&["apps access", "apps access Wiki --json"]))]
     Access {
@@ -115,7 +126,7 @@ pub struct AppSettings {
     #[arg(long)]
     who: Vec<String>,
     /// The level of sign-in that people need: 1 (an email code), 2 (a second factor) or 3 (a passkey). A new
-    /// application needs level 2
+    /// application needs level 2, and a new shared account level 3
     #[arg(long, value_name = "N", value_parser = parse_level)]
     level: Option<u8>,
     /// Asks people to verify again if they last did so longer ago than this, such as 10m. Use `never` to turn this off
@@ -181,6 +192,9 @@ pub struct AppSettings {
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     #[arg(hide_possible_values = true, help_heading = "RADIUS")]
     allow_missing_message_authenticator: Option<bool>,
+    /// A file with another site's TOTP secret, as a key or an otpauth:// link. Use - for standard input
+    #[arg(long = "totp-secret-file", value_name = "FILE", value_parser = read_secret, help_heading = "Shared account")]
+    totp_secret: Option<Secret<String>>,
 }
 
 impl From<AppSettings> for ApplicationFields {
@@ -208,6 +222,7 @@ impl From<AppSettings> for ApplicationFields {
             radius_clients: given(settings.radius_clients),
             radius_groups: settings.radius_groups,
             require_message_authenticator: settings.allow_missing_message_authenticator.map(|allows| !allows),
+            totp_secret: settings.totp_secret,
             ..Self::default()
         }
     }
@@ -217,6 +232,14 @@ impl From<AppSettings> for ApplicationFields {
 /// so that `--host ''` gives an empty list.
 fn given<T: Default + PartialEq>(values: Vec<T>) -> Option<Vec<T>> {
     (!values.is_empty()).then(|| values.into_iter().filter(|value| *value != T::default()).collect())
+}
+
+/// Reads a file, or standard input for `-`, up to far more than any secret has.
+fn read_secret(path: &str) -> io::Result<Secret<String>> {
+    let source: Box<dyn Read> = if path == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
+    let mut bytes = Vec::new();
+    source.take(64 * 1024).read_to_end(&mut bytes)?;
+    Ok(Secret::new(decode_text(Secret::new(bytes).expose())))
 }
 
 fn parse_level(text: &str) -> Result<u8, String> {

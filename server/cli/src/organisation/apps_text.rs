@@ -49,6 +49,7 @@ fn settings(application: &ApplicationView) -> String {
         ConnectionKind::OpenId => "OpenID Connect",
         ConnectionKind::ReverseProxy => "reverse proxy",
         ConnectionKind::Radius => "RADIUS",
+        ConnectionKind::SharedAccount => "shared account",
     };
     let message_authenticator =
         settings.require_message_authenticator.map(|is_required| if is_required { "required" } else { "optional" });
@@ -63,7 +64,7 @@ fn settings(application: &ApplicationView) -> String {
         ("who", Some(who(settings))),
         ("level", Some(level(application))),
         ("fresh", settings.fresh.map(format_seconds)),
-        ("groups sent", Some(sent_groups(settings))),
+        ("groups sent", (application.connection != ConnectionKind::SharedAccount).then(|| sent_groups(settings))),
         ("hosts", settings.hosts.as_deref().map(list)),
         ("Remote-User", settings.remote_user.clone()),
         ("app passwords", (settings.allow_app_passwords == Some(true)).then(|| "also at level 3".to_owned())),
@@ -146,10 +147,14 @@ fn people(heading: &str, AffectedPeople { total, items }: &AffectedPeople) -> St
     lines(std::iter::once(format!("{heading}: {count}")).chain(items.iter().map(person)).chain(more))
 }
 
-pub fn credentials(credentials: &ApplicationCredentials, radius_address: Option<SocketAddr>) -> String {
+/// Returns what an administrator should know about a new application, apart from how to connect it.
+pub fn notes(credentials: &ApplicationCredentials) -> String {
     let first_keys = credentials.need_passkey.as_ref().map(|it| people("Have to add a passkey", it) + FIRST_KEYS);
-    let notes = first_keys.unwrap_or_default() + &warnings(&credentials.warnings);
+    first_keys.unwrap_or_default() + &warnings(&credentials.warnings)
+}
 
+pub fn credentials(credentials: &ApplicationCredentials, radius_address: Option<SocketAddr>) -> String {
+    let notes = notes(credentials);
     if let Some(secret) = &credentials.secret {
         let port = radius_address.map_or_default(|address| format!("port:    {} (UDP)\n", address.port()));
         return format!("{port}secret:  {}\n{SHOWN_ONCE}\n{notes}", secret.expose());

@@ -7,7 +7,8 @@ use std::net::SocketAddr;
 use futures::TryStreamExt as _;
 use postern_admin::AccountQuery;
 use postern_admin::{Admin, AdminError};
-use postern_applications::{ApplicationFields, RecipeChoice};
+use postern_applications::{ApplicationFields, RecipeChoice, SharedCode};
+use postern_core::metrics::best_effort;
 use postern_core::model::{GroupName, Secret};
 use postern_management::Result;
 use postern_management::{
@@ -114,14 +115,26 @@ async fn apps(
             let mut fields =
                 ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
             fields.recipe = recipe.map(|id| RecipeChoice::new(id, fields.url.take()));
-            fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
+            if fields.totp_secret.is_none() {
+                fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
+            }
 
             let administrators = account.map(ApplicationAdmins::Account);
-            Output::new(&service.register_with(&fields, administrators.as_ref()).await?, credentials)
+            let added = service.register_with(&fields, administrators.as_ref()).await?;
+            if fields.totp_secret.is_none() {
+                return Ok(Output::new(&added, credentials));
+            }
+            with_set_up_code(admin, &added.id, Output::new(&added, apps_text::notes)).await
         }
         AppsCommand::Recipes => recipes::list(),
         AppsCommand::List => Output::new(service.list().await?.as_slice(), apps_text::applications),
-        AppsCommand::Show(application) => Output::new(&service.get(&application.name).await?, apps_text::details),
+        AppsCommand::Show { application, totp_secret: false } => {
+            Output::new(&service.get(&application.name).await?, apps_text::details)
+        }
+        AppsCommand::Show { application, totp_secret: true } => {
+            let secret = service.totp_secret(&application.name).await?;
+            Output::new(&json!({ "totp_secret": secret }), |_| format!("{}\n", secret.expose()))
+        }
         AppsCommand::Access { application, json } => {
             let format = if json { ReviewFormat::Json } else { ReviewFormat::Csv };
             let chunks = admin.access_review().export(application.as_deref(), format).await?;
@@ -134,7 +147,11 @@ async fn apps(
             } else {
                 service.change(&application.name, &fields).await?
             };
-            Output::new(&change, apps_text::change)
+            let output = Output::new(&change, apps_text::change);
+            if dry_run || fields.totp_secret.is_none() {
+                return Ok(output);
+            }
+            with_set_up_code(admin, &change.application.id, output).await
         }
         AppsCommand::Remove(application) => service.remove(&application.target.name).await.map(|()| Output::done())?,
         AppsCommand::NewSecret(application) => {
@@ -150,6 +167,17 @@ async fn apps(
             })
         }
     })
+}
+
+/// Adds the current code of the shared account `id`. Its secret is saved by now, so a failure only leaves the code out.
+async fn with_set_up_code(admin: &Management, id: &str, mut output: Output) -> Output {
+    let code = admin.applications().set_up_code(id).await.map_err(|error| format!("{error:?}"));
+    if let Some(SharedCode { digits, left, .. }) = best_effort("set_up_code", code) {
+        let digits = digits.expose();
+        output.json["code"] = json!(digits);
+        output.text += &text::lines([format!("To finish the site's set-up, enter the code {digits} within {left} s.")]);
+    }
+    output
 }
 
 async fn groups(admin: &Management, command: GroupsCommand) -> Result<Output> {

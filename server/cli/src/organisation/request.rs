@@ -31,7 +31,9 @@ impl Request {
             self,
             Self::Accounts(AccountsCommand::Group(GroupCommand::List))
                 | Self::HardwareTokens(HardwareTokensCommand::List)
-                | Self::Apps(AppsCommand::List | AppsCommand::Show(_) | AppsCommand::Access { .. })
+                | Self::Apps(
+                    AppsCommand::List | AppsCommand::Show { totp_secret: false, .. } | AppsCommand::Access { .. }
+                )
                 | Self::Groups(GroupsCommand::List)
                 | Self::Directory(DirectoryCommand::Status)
                 | Self::DirectorySummary

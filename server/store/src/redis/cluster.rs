@@ -94,7 +94,7 @@ impl Cluster {
                 Some(shard) => shard.pool.clone(),
                 None => SupervisedPool::spawn(ClusterNode { config: self.config.clone(), server: primary.clone() }),
             };
-            shards.push(Shard { server: primary.clone(), slots: Vec::from([*start..=*end]), pool });
+            shards.push(Shard { server: primary.clone(), slots: vec![RangeInclusive::new(*start, *end)], pool });
         }
         shards.into()
     }

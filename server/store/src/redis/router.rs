@@ -1,5 +1,6 @@
 //! Sends each command to the primary that has its key. Without Redis Cluster, one primary has all keys.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -33,7 +34,7 @@ impl Router {
     pub async fn connect(config: Config) -> FredResult<Self> {
         let server = config.server.hosts().into_iter().next().ok_or_else(|| failure("redis.url has no host"))?;
         let single = |pool| {
-            let shard = Shard { server: server.clone(), slots: Vec::from([0..=u16::MAX]), pool };
+            let shard = Shard { server: server.clone(), slots: vec![RangeInclusive::new(0, u16::MAX)], pool };
             Self { shards: watch::channel(Shards::from([shard])).1, cluster: None }
         };
 

@@ -3,4 +3,5 @@
 pub mod admin_api;
 pub mod console;
 pub mod sample_company;
+mod shared_accounts;
 pub mod sso;

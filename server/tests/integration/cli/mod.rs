@@ -25,6 +25,7 @@ mod progress;
 mod radius;
 mod restore_copy;
 mod setup_link;
+mod shared_accounts;
 mod signals;
 mod stored_apps;
 mod suggested_commands;

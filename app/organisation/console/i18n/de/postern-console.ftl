@@ -737,6 +737,10 @@ console-person-stays-signed-in = { $people ->
             [one] Die Person bleibt möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
            *[other] Die Personen bleiben möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
         }
+console-person-knows-passwords = { $people ->
+            [one] Die Person erhält keine Codes mehr für diese gemeinsamen Konten, kennt aber vielleicht deren Passwörter. Ändern Sie diese: { $names }.
+           *[other] Die Personen erhalten keine Codes mehr für diese gemeinsamen Konten, kennen aber vielleicht deren Passwörter. Ändern Sie diese: { $names }.
+        }
 console-person-loses-applications = { $people ->
             [one] Die Person verliert den Zugang zu { $names }.
            *[other] Zusammengenommen verlieren die Personen den Zugang zu { $names }.
@@ -1410,6 +1414,25 @@ console-radius-checks =
     .network = Leiten Sie die Anfragen durch ein privates Netz oder einen Tunnel, denn RADIUS verschlüsselt Benutzernamen nicht.
     .fallback = Behalten Sie einen anderen Zugang zu Ihrem Server, falls Postern nicht erreichbar ist.
 console-radius-delete = Postern antwortet den Servern dieser Anwendung nicht mehr. Wo diese Server nach einem Code fragen, kann sich also niemand mehr anmelden. Wer schon angemeldet ist, bleibt angemeldet.
+console-shared-account = Gemeinsames Konto
+    .hint = Für das Konto eines Teams bei einer anderen Website. Postern zeigt dessen Einmalcodes den Personen, die Sie auswählen.
+    .added = { $name } wurde hinzugefügt. Wer Zugriff hat, findet es bei seinen Anwendungen.
+    .delete = Das TOTP-Geheimnis wird gelöscht, sodass niemand mehr einen Code erhält. Schalten Sie die Codes zuerst auf der Website ab, oder richten Sie sie anderswo ein.
+console-shared-account-site = Adresse der Website
+    .hint = Die Seite mit dem Code verlinkt darauf.
+console-shared-account-code = Aktueller Code
+    .hint = Geben Sie ihn auf der Website ein, um die Einrichtung abzuschließen. Sie sehen ihn hier 10 Minuten lang, nachdem Sie das Geheimnis gespeichert haben.
+console-shared-account-facts = Gut zu wissen
+    .tile = Personen erhalten den aktuellen Code über die Kachel auf ihrer Startseite, aber nie das Geheimnis.
+    .recovery = Bewahren Sie die Wiederherstellungscodes der Website anderswo auf, falls Postern ausfällt.
+    .password = Ändern Sie das Passwort der Website, wenn jemand ausscheidet. Postern sperrt nur die Codes.
+console-totp-secret = TOTP-Geheimnis
+    .hint = Der Schlüssel, den die Website neben ihrem QR-Code zeigt, oder ein otpauth://-Link. Keine Seite zeigt ihn wieder an.
+    .new = Neues TOTP-Geheimnis
+    .change-hint = Lassen Sie das Feld leer, um das aktuelle Geheimnis zu behalten. Ein neues ersetzt es endgültig.
+    .hidden = Verschlüsselt gespeichert
+    .replace = Ersetzen
+    .entered = Das Geheimnis, das Sie eingegeben haben
 console-radius-reason =
     .locked = Nach zu vielen falschen Codes gesperrt
     .wrong-code = Falscher Code
@@ -1682,6 +1705,8 @@ console-event-file-application-registered = Die Anwendung { $application } wurde
 console-event-file-application-removed = Die Anwendung { $application } wurde aus einer Konfigurationsdatei entfernt.
 console-event-secret-removed = { $actor } hat das bisherige Client-Secret von { $application } entfernt.
 console-event-secret-replaced = { $actor } hat das Client-Secret von { $application } ersetzt.
+console-event-totp-secret-shown = { $actor } hat das TOTP-Geheimnis von { $application } ausgegeben.
+console-event-shared-code-shown = { $actor } hat einen Code von { $application } abgerufen.
 console-event-events-expired = Ereignisse wurden am Ende ihrer Aufbewahrungsfrist aus dem Audit-Protokoll gelöscht.
 console-event-events-dropped = Alte Ereignisse wurden aus Platzmangel aus dem Audit-Protokoll gelöscht.
 console-event-sample-reset = Die Beispielfirma wurde zurückgesetzt, und ihr Verlauf wurde aus dem Audit-Protokoll gelöscht.

@@ -739,6 +739,10 @@ console-person-stays-signed-in = { $people ->
             [one] Postern cannot sign the person out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
            *[other] Postern cannot sign these people out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
         }
+console-person-knows-passwords = { $people ->
+            [one] The person gets no more codes for these shared accounts, but may know their passwords, so change those: { $names }.
+           *[other] These people get no more codes for these shared accounts, but may know their passwords, so change those: { $names }.
+        }
 console-person-loses-applications = { $people ->
             [one] They lose access to { $names }.
            *[other] Between them, they lose access to { $names }.
@@ -1412,6 +1416,25 @@ console-radius-checks =
     .network = Send the requests over a private network or through a tunnel, because RADIUS does not encrypt user names.
     .fallback = Keep another way to get into your server, in case Postern cannot be reached.
 console-radius-delete = Postern stops answering RADIUS requests from this application’s servers. Nobody can complete a sign-in that needs a one-time code on those servers any more. People who are already signed in stay signed in.
+console-shared-account = Shared account
+    .hint = For a team’s account at another site. Postern shows its one-time codes to the people whom you choose.
+    .added = { $name } was added. People with access find it among their applications.
+    .delete = The TOTP secret is deleted, so nobody can get a code any more. First turn off the codes at the site, or set them up elsewhere.
+console-shared-account-site = Address of the site
+    .hint = The page with the code links to it.
+console-shared-account-code = Current code
+    .hint = Enter it at the site to finish the set-up. You can see it here for 10 minutes after saving the secret.
+console-shared-account-facts = Good to know
+    .tile = People get the current code from the tile on their home page, but never the secret.
+    .recovery = Keep the site’s recovery codes somewhere else, in case Postern is down.
+    .password = When somebody leaves, change the site’s password. Postern only stops their codes.
+console-totp-secret = TOTP secret
+    .hint = The key that the site shows beside its QR code, or an otpauth:// link. No page shows it again.
+    .new = New TOTP secret
+    .change-hint = Leave this empty to keep the current secret. A new one replaces it for good.
+    .hidden = Stored encrypted
+    .replace = Replace
+    .entered = The secret that you entered
 console-radius-reason =
     .locked = Locked after too many wrong codes
     .wrong-code = Wrong code
@@ -1684,6 +1707,8 @@ console-event-file-application-registered = The application { $application } was
 console-event-file-application-removed = The application { $application } was removed from a configuration file.
 console-event-secret-removed = { $actor } removed the previous client secret of { $application }.
 console-event-secret-replaced = { $actor } replaced the client secret of { $application }.
+console-event-totp-secret-shown = { $actor } printed the TOTP secret of { $application }.
+console-event-shared-code-shown = { $actor } was shown a code of { $application }.
 console-event-events-expired = Events were deleted from the audit log at the end of their retention period.
 console-event-events-dropped = Old events were deleted from the audit log for lack of space.
 console-event-sample-reset = The sample company was reset, and its history was deleted from the audit log.

@@ -738,6 +738,10 @@ console-person-stays-signed-in = { $people ->
             [one] La personne peut rester connectée à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas l’en déconnecter. Fermez-y ses sessions vous-même.
            *[other] Ces personnes peuvent rester connectées à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas les en déconnecter. Fermez-y leurs sessions vous-même.
         }
+console-person-knows-passwords = { $people ->
+            [one] La personne ne reçoit plus de codes pour ces comptes partagés, mais peut en connaître les mots de passe. Changez-les : { $names }.
+           *[other] Ces personnes ne reçoivent plus de codes pour ces comptes partagés, mais peuvent en connaître les mots de passe. Changez-les : { $names }.
+        }
 console-person-loses-applications = { $people ->
             [one] La personne perd l’accès à { $names }.
            *[other] Prises ensemble, ces personnes perdent l’accès à { $names }.
@@ -1411,6 +1415,25 @@ console-radius-checks =
     .network = Faites passer les requêtes par un réseau privé ou un tunnel, car RADIUS ne chiffre pas les noms d’utilisateur.
     .fallback = Gardez un autre moyen d’accéder à votre serveur, au cas où Postern serait injoignable.
 console-radius-delete = Postern ne répond plus aux serveurs de cette application. Plus personne ne peut donc se connecter là où ils demandent un code. Les personnes déjà connectées le restent.
+console-shared-account = Compte partagé
+    .hint = Pour le compte d’une équipe sur un autre site. Postern affiche ses codes à usage unique aux personnes que vous choisissez.
+    .added = { $name } a été ajouté. Les personnes qui y ont accès le trouvent parmi leurs applications.
+    .delete = Le secret TOTP est supprimé, et plus personne ne peut obtenir de code. Désactivez d’abord les codes sur le site, ou configurez-les ailleurs.
+console-shared-account-site = Adresse du site
+    .hint = La page du code contient un lien vers cette adresse.
+console-shared-account-code = Code actuel
+    .hint = Saisissez-le sur le site pour terminer la configuration. Il reste visible ici pendant 10 minutes après l’enregistrement du secret.
+console-shared-account-facts = Bon à savoir
+    .tile = Les personnes obtiennent le code actuel depuis la tuile de leur page d’accueil, mais jamais le secret.
+    .recovery = Conservez ailleurs les codes de récupération du site, au cas où Postern serait en panne.
+    .password = Quand quelqu’un part, changez le mot de passe du site. Postern ne bloque que ses codes.
+console-totp-secret = Secret TOTP
+    .hint = La clé que le site affiche à côté de son code QR, ou un lien otpauth://. Aucune page ne l’affiche ensuite.
+    .new = Nouveau secret TOTP
+    .change-hint = Laissez ce champ vide pour garder le secret actuel. Un nouveau secret le remplace définitivement.
+    .hidden = Enregistré sous forme chiffrée
+    .replace = Remplacer
+    .entered = Le secret que vous avez saisi
 console-radius-reason =
     .locked = Accès bloqué après trop de codes erronés
     .wrong-code = Code erroné
@@ -1683,6 +1706,8 @@ console-event-file-application-registered = L’application { $application } a �
 console-event-file-application-removed = L’application { $application } a été retirée d’un fichier de configuration.
 console-event-secret-removed = { $actor } a supprimé l’ancien secret client de { $application }.
 console-event-secret-replaced = { $actor } a remplacé le secret client de { $application }.
+console-event-totp-secret-shown = { $actor } a affiché le secret TOTP de { $application }.
+console-event-shared-code-shown = { $actor } a consulté un code de { $application }.
 console-event-events-expired = Des événements ont été supprimés du journal d’audit à la fin de leur durée de conservation.
 console-event-events-dropped = D’anciens événements ont été supprimés du journal d’audit faute de place.
 console-event-sample-reset = L’entreprise fictive a été réinitialisée, et son historique a été supprimé du journal d’audit.

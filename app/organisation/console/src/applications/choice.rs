@@ -72,5 +72,11 @@ fn kind_cards() -> Vec<AnyView> {
             t!("console-app-proxy", "hint"),
         ),
         card(paths::NEW_RADIUS_APPLICATION, IconName::Terminal, t!("console-radius"), t!("console-radius", "hint")),
+        card(
+            paths::NEW_SHARED_ACCOUNT,
+            IconName::Users,
+            t!("console-shared-account"),
+            t!("console-shared-account", "hint"),
+        ),
     ]
 }

@@ -12,8 +12,8 @@ use strum::IntoEnumIterator as _;
 
 use super::page::{Tab, replace_secret_button, warnings};
 use super::proxies::{Proxy, ProxyFile};
-use super::radius;
 use super::recipe::AppliedRecipe;
+use super::{radius, shared_account};
 use crate::prelude::*;
 
 /// For how long after its last request an application counts as connected.
@@ -29,6 +29,7 @@ pub fn connection_panel(frame: &Frame, profile: &ApplicationProfile, settings: &
         }
         ConnectionKind::ReverseProxy => (proxy_values(application, settings), proxy_links(&application.id)).into_any(),
         ConnectionKind::Radius => radius_values(frame, application, settings),
+        ConnectionKind::SharedAccount => shared_account::secret_value(frame, application),
     };
     values_panel(frame, profile, t!("console-app-connection"), content)
 }
@@ -49,13 +50,27 @@ pub fn connection_tab(
             proxy_tab(frame, profile, settings, proxy, proxy.files(&settings.address, hosts), groups)
         }
         ConnectionKind::Radius => radius_tab(frame, profile, settings, groups),
+        ConnectionKind::SharedAccount => {
+            let items = vec![
+                t!("console-shared-account-facts", "tile"),
+                t!("console-shared-account-facts", "recovery"),
+                t!("console-shared-account-facts", "password"),
+            ];
+            let side =
+                view! { <Panel title=t!("console-shared-account-facts") is_padded=true><Bullets items /></Panel> };
+            let panel = connection_panel(frame, profile, settings);
+            view! { <Columns side=side.into_any()>{panel}</Columns> }.into_any()
+        }
     };
     (warnings(frame, application), content).into_any()
 }
 
 /// Renders `values` under a header that says whether the connection works.
 fn values_panel(frame: &Frame, profile: &ApplicationProfile, title: String, values: AnyView) -> AnyView {
-    let actions = status(profile, frame.now);
+    // A shared account never talks to Postern.
+    let actions = (profile.application.connection != ConnectionKind::SharedAccount)
+        .then(|| status(profile, frame.now))
+        .into_any();
     view! { <Panel title actions is_padded=true>{values}</Panel> }.into_any()
 }
 

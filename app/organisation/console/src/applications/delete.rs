@@ -43,6 +43,7 @@ pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople)
     let consequence = match &application.settings.hosts {
         Some(hosts) => t!("console-app-delete-hosts", hosts = hosts.join(", ")),
         None if application.connection == ConnectionKind::Radius => t!("console-radius-delete"),
+        None if application.connection == ConnectionKind::SharedAccount => t!("console-shared-account", "delete"),
         None => t!("console-app-delete", "tokens"),
     };
     let mut items = vec![consequence];

@@ -92,6 +92,26 @@ impl<'a> Fields<'a> {
         self.line("url", self.saved.url.as_deref(), label, t!("console-radius-instructions", "hint"))
     }
 
+    /// Renders the field for the address of the site at which a shared account is.
+    pub fn site(&self) -> AnyView {
+        let label = optional(&t!("console-shared-account-site"));
+        self.line("url", self.saved.url.as_deref(), label, t!("console-shared-account-site", "hint"))
+    }
+
+    /// Renders the field for the secret of a shared account. It is always empty, and optional once a secret is saved.
+    pub fn totp_secret(&self) -> AnyView {
+        let (label, hint, presence) = match self.saved.name {
+            None => (t!("console-totp-secret"), t!("console-totp-secret", "hint"), Presence::Required),
+            Some(_) => (
+                optional(&t!("console-totp-secret", "new")),
+                t!("console-totp-secret", "change-hint"),
+                Presence::Optional,
+            ),
+        };
+        let field = self.field("totp_secret");
+        view! { <TextField field label hint presence maxlength=MAX_URI_LEN mono=true autocomplete="off" /> }.into_any()
+    }
+
     pub fn hosts(&self, hint: String) -> AnyView {
         self.list("hosts", self.saved.hosts.as_deref(), t!("console-app-hosts"), hint)
     }

@@ -24,11 +24,12 @@ pub enum ListFilter {
 }
 
 impl ListFilter {
-    const ALL: [Self; 5] = [
+    const ALL: [Self; 6] = [
         Self::All,
         Self::Kind(ConnectionKind::OpenId),
         Self::Kind(ConnectionKind::ReverseProxy),
         Self::Kind(ConnectionKind::Radius),
+        Self::Kind(ConnectionKind::SharedAccount),
         Self::Warnings,
     ];
 
@@ -38,6 +39,7 @@ impl ListFilter {
             Self::Kind(ConnectionKind::OpenId) => "openid-connect",
             Self::Kind(ConnectionKind::ReverseProxy) => "reverse-proxy",
             Self::Kind(ConnectionKind::Radius) => "radius",
+            Self::Kind(ConnectionKind::SharedAccount) => "shared-account",
             Self::Warnings => "warnings",
         }
     }

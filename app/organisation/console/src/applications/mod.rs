@@ -9,6 +9,7 @@
 //! | `access_review` | the export for auditors |
 //! | `people`, `check`, `refusals` | whom it admits, and why somebody is refused |
 //! | `connection`, `recipe`, `proxies`, `radius`, `secrets` | what to enter in the application or its proxy |
+//! | `shared_account` | adding a shared account, and the code that finishes its set-up |
 //! | `sent_groups` | the groups that it receives |
 //! | `settings`, `fields`, `icon`, `delete` | its name, addresses and icon, and deleting it |
 //! | `baseline` | keeping what was entered when somebody else has changed the application |
@@ -36,6 +37,7 @@ mod refusals;
 mod secrets;
 mod sent_groups;
 mod settings;
+mod shared_account;
 pub mod signing_keys;
 mod tabs;
 
@@ -49,6 +51,7 @@ pub fn routes() -> Router<Console> {
         .merge(choice::routes())
         .merge(new::routes())
         .merge(new_from_recipe::routes())
+        .merge(shared_account::routes())
         .merge(tabs::routes())
         .merge(access::routes())
         .merge(access_review::routes())

@@ -146,7 +146,7 @@ pub async fn register_and_show_secret(
 
 /// Registers an application. If `opens_enrolment` is set, this also opens an enrolment window for each person who needs
 /// a passkey for the application. The second return value is a message about the opened windows.
-async fn register(
+pub async fn register(
     admin: &Management,
     fields: &ApplicationFields,
     administrators: Option<&ApplicationAdmins>,
@@ -162,7 +162,7 @@ async fn register(
     Ok((credentials, Some(t!("console-open-enrolment", "summary", count = count))))
 }
 
-fn show_connection(id: &str, outcome: String, note: Option<String>) -> Reply {
+pub fn show_connection(id: &str, outcome: String, note: Option<String>) -> Reply {
     let text = std::iter::once(outcome).chain(note).join(" ");
     done(paths::APPLICATION, text).with_query(&format!("id={id}&tab={}", Tab::Connection.name()))
 }

@@ -75,6 +75,7 @@ pub fn kind_name(kind: ConnectionKind) -> String {
         ConnectionKind::OpenId => t!("console-app-openid"),
         ConnectionKind::ReverseProxy => t!("console-app-proxy"),
         ConnectionKind::Radius => t!("console-radius"),
+        ConnectionKind::SharedAccount => t!("console-shared-account"),
     }
 }
 
@@ -88,13 +89,21 @@ pub fn source_name(source: Source) -> Option<String> {
 }
 
 /// Returns a short address by which to recognise an application: its first RADIUS source address, its first host, or
-/// the host of its first redirect URI. A redirect URI without a host is returned whole.
+/// the host of its first redirect URI or of its site. A redirect URI without a host is returned whole.
 pub fn address(application: &ApplicationView) -> String {
     let settings = &application.settings;
     if let Some(client) = settings.radius_clients.iter().flatten().next() {
         return client.clone();
     }
-    let first = settings.hosts.iter().chain(&settings.redirect_uris).flatten().next().cloned().unwrap_or_default();
+    let first = settings
+        .hosts
+        .iter()
+        .chain(&settings.redirect_uris)
+        .flatten()
+        .chain(&settings.url)
+        .next()
+        .cloned()
+        .unwrap_or_default();
     ::url::Url::parse(&first).ok().and_then(|uri| uri.host_str().map(str::to_owned)).unwrap_or(first)
 }
 
@@ -138,7 +147,8 @@ fn lede(frame: &Frame, application: &ApplicationView) -> AnyView {
         Some(at) => embed(&t!("console-app-last-request", "at", time = SLOT), time_or_never(Some(*at), frame.now)),
         None => t!("console-app-no-request").into_any(),
     };
-    view! { <bdi>{address(application)}</bdi>" · "{last_request} }.into_any()
+    let address = Some(address(application)).filter(|it| !it.is_empty()).map(|it| view! { <bdi>{it}</bdi>" · " });
+    view! { {address}{last_request} }.into_any()
 }
 
 fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
@@ -179,7 +189,7 @@ pub fn warnings(frame: &Frame, application: &ApplicationView) -> AnyView {
 fn demo_notice(application: &ApplicationView) -> Option<AnyView> {
     use_context::<Site>().filter(|site| site.demo && application.last_request_at.is_none())?;
     let text = match application.connection {
-        ConnectionKind::OpenId => return None,
+        ConnectionKind::OpenId | ConnectionKind::SharedAccount => return None,
         ConnectionKind::ReverseProxy => t!("console-app-demo-proxy"),
         ConnectionKind::Radius => t!("console-app-demo-radius"),
     };

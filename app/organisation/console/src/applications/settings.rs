@@ -3,12 +3,14 @@
 use std::iter;
 
 use postern_applications::{ApplicationFields, InvalidField, RemoteUser, Source};
+use postern_core::model::Secret;
 use postern_management::{ApplicationView, ConnectionKind};
 
 use super::baseline::Baseline;
 use super::fields::{Fields, entries, host_entries, words};
 use super::new::client_type;
 use super::page::{self, Tab, can_change};
+use super::shared_account::show_set_up_code;
 use crate::prelude::*;
 use crate::trial::tried_form;
 
@@ -58,6 +60,7 @@ async fn change(
     algorithm: Text,
     radius_clients: Text,
     allow_missing_message_authenticator: Text,
+    totp_secret: SecretText,
 ) -> UiResult {
     let admin: Management = Change::extract().await?;
     admin.require(ManageApplications)?;
@@ -94,9 +97,15 @@ async fn change(
             require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
             ..common
         },
+        ConnectionKind::SharedAccount => {
+            ApplicationFields { totp_secret: totp_secret.optional().map(|text| Secret::new(text.to_owned())), ..common }
+        }
     };
 
     let change = admin.applications().change_version(&saved.id, &saved.settings.version(), &fields).await?;
+    if fields.totp_secret.is_some() {
+        return show_set_up_code(&saved.id, t!("console-app-saved"), None).await;
+    }
 
     let changed = change.application.settings.hosts.unwrap_or_default();
     let removed = saved.settings.hosts.into_iter().flatten().filter(|host| !changed.contains(host));
@@ -189,6 +198,7 @@ fn settings_form(application: &ApplicationView) -> AnyView {
             (fields.hosts(t!("console-app-hosts", "hint")), fields.remote_user(), fields.app_passwords()).into_any()
         }
         ConnectionKind::Radius => fields.radius_clients(),
+        ConnectionKind::SharedAccount => fields.totp_secret(),
         ConnectionKind::OpenId => vec![
             fields.redirect_uris(),
             fields.post_logout_uris(),
@@ -201,8 +211,11 @@ fn settings_form(application: &ApplicationView) -> AnyView {
         .into_any(),
     };
 
-    let is_radius = application.connection == ConnectionKind::Radius;
-    let url = if is_radius { fields.instructions_link() } else { fields.start_page() };
+    let url = match application.connection {
+        ConnectionKind::Radius => fields.instructions_link(),
+        ConnectionKind::SharedAccount => fields.site(),
+        ConnectionKind::OpenId | ConnectionKind::ReverseProxy => fields.start_page(),
+    };
     let fields = vec![fields.name(), fields.description(), url, connection];
 
     let form = view! { <Form action=Change::PATH hidden label=t!("console-app-save")>{fields}</Form> }.into_any();

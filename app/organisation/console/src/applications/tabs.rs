@@ -12,6 +12,7 @@ use super::proxies::Proxy;
 use super::recipe::AppliedRecipe;
 use super::refusals::{RefusedRequest, load_refusals, refusals_panel};
 use super::sent_groups::{PanelOptions, groups_panel};
+use super::shared_account::set_up_code;
 use crate::audit::event_list;
 use crate::prelude::*;
 
@@ -24,7 +25,7 @@ pub fn routes() -> Router<Console> {
     PAGE.router(load_page)
 }
 
-async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
+async fn load_page(admin: Management, visitor: Visitor, mut frame: Frame) -> UiResult {
     let profile = admin.applications().profile(&requested_id()).await?;
     let id = &profile.application.id;
     let tab = Tab::from_name(&query("tab").unwrap_or_default());
@@ -44,6 +45,7 @@ async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
             people_tab(&frame, &profile.application, &query("search").unwrap_or_default(), people)
         }
         Tab::Connection => {
+            let code = set_up_code(&visitor, &admin, &profile.application).await?;
             let settings = admin.applications().connection_settings().await?;
             let groups = admin.groups().names().await?;
             if let Some(recipe) = AppliedRecipe::find(&profile, &settings, None) {
@@ -51,7 +53,7 @@ async fn load_page(admin: Management, mut frame: Frame) -> UiResult {
             } else {
                 let proxy: Proxy = query("proxy").and_then(|name| name.parse().ok()).unwrap_or_default();
                 let groups = groups_panel(&frame, &profile.application, &groups, PanelOptions::default());
-                connection_tab(&frame, &profile, &settings, proxy, groups)
+                (code, connection_tab(&frame, &profile, &settings, proxy, groups)).into_any()
             }
         }
         Tab::Activity => {

@@ -53,7 +53,7 @@ impl Category {
 
     const fn of(action: Action) -> Self {
         match action {
-            Action::ApplicationOpened => Self::Opened,
+            Action::ApplicationCodeShown | Action::ApplicationOpened => Self::Opened,
             Action::AccountCreated | Action::RecoveryLinkRedeemed | Action::SignedIn => Self::SignIns,
             Action::SignInFailed => Self::Failures,
             Action::FactorVerified | Action::SessionsEnded | Action::SignedOut | Action::TrustRevoked => Self::Sessions,
@@ -116,7 +116,8 @@ impl Category {
             | Action::ApplicationRegistered
             | Action::ApplicationRemoved
             | Action::ApplicationSecretRemoved
-            | Action::ApplicationSecretReplaced => Self::Settings,
+            | Action::ApplicationSecretReplaced
+            | Action::ApplicationSecretShown => Self::Settings,
             Action::AdminTokenCreated
             | Action::AdminTokenRevoked
             | Action::ApiKeyActivated

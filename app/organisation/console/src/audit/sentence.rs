@@ -91,6 +91,8 @@ fn template(event: &AuditEvent) -> String {
         Action::ApplicationRemoved => with_slots!("console-event-application-removed", actor, application),
         Action::ApplicationSecretRemoved => with_slots!("console-event-secret-removed", actor, application),
         Action::ApplicationSecretReplaced => with_slots!("console-event-secret-replaced", actor, application),
+        Action::ApplicationSecretShown => with_slots!("console-event-totp-secret-shown", actor, application),
+        Action::ApplicationCodeShown => with_slots!("console-event-shared-code-shown", actor, application),
         Action::ApplicationUnlocked => with_slots!("console-event-application-unlocked", actor, application),
         Action::AccessReviewExported => with_slots!("console-event-access-review-exported", actor),
         Action::AuditExported => with_slots!("console-event-audit-exported", actor),

@@ -11,7 +11,7 @@ use crate::refusal::explain;
 use crate::{Frame, paths};
 
 /// The scripts of every page.
-const SCRIPTS: &[&str] = &["copy.js", "search/filter.js"];
+const SCRIPTS: &[&str] = &["copy.js", "countdown.js", "search/filter.js"];
 
 /// Responds with a console page and its scripts. `view` must contain a [`ConsolePage`].
 pub fn page_reply(title: impl AsRef<str>, view: impl IntoAny) -> Reply {

@@ -94,7 +94,7 @@ pub fn lost_vaults<'a>(factors: impl IntoIterator<Item = &'a FactorView>) -> Vec
 
 /// Says what `action` takes away from this many `people`. The pages for one person and for several both use it.
 pub fn describe_losses(action: AccountAction, losses: &Losses, people: usize) -> Vec<String> {
-    let Losses { applications, applications_without_logout, groups } = losses;
+    let Losses { applications, applications_without_logout, shared_accounts, groups } = losses;
     let mut sentences = Vec::new();
     if matches!(action, AccountAction::Disable | AccountAction::Delete) {
         if !applications.is_empty() {
@@ -107,6 +107,10 @@ pub fn describe_losses(action: AccountAction, losses: &Losses, people: usize) ->
         if !applications_without_logout.is_empty() {
             let names = applications_without_logout.iter().join(", ");
             sentences.push(t!("console-person-stays-signed-in", names = names, people = people));
+        }
+        if !shared_accounts.is_empty() {
+            let names = shared_accounts.iter().join(", ");
+            sentences.push(t!("console-person-knows-passwords", names = names, people = people));
         }
     }
     if action == AccountAction::RevokeInvitation && !groups.is_empty() {

@@ -7,6 +7,7 @@ mod named_accounts;
 mod profile;
 mod reviewed_change;
 mod service;
+mod shared_accounts;
 mod views;
 
 pub use administrators::ApplicationAdmins;

@@ -85,7 +85,7 @@ impl ApplicationService {
         let verdict = self.admin.principal(&found, &catalog)?.explain_application(application, self.admin.now());
         let claims = match application.connection {
             Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, &catalog, &application.id)?,
-            Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),
+            Connection::ReverseProxy(_) | Connection::Radius(_) | Connection::SharedAccount(_) => Claims::default(),
         };
         Ok((verdict, claims))
     }
@@ -119,7 +119,8 @@ impl ApplicationService {
         let secret = if fields.radius_clients.is_some() {
             Some(self.new_shared_secret())
         } else {
-            (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
+            (fields.hosts.is_none() && fields.totp_secret.is_none() && fields.public != Some(true))
+                .then(|| self.new_client_secret())
         };
 
         self.admin
@@ -305,7 +306,7 @@ impl ApplicationService {
             let removed = match connection {
                 Connection::OpenId(openid) => openid.previous_secret.take().map(drop),
                 Connection::Radius(radius) => radius.previous_secret.take().map(drop),
-                Connection::ReverseProxy(_) => None,
+                Connection::ReverseProxy(_) | Connection::SharedAccount(_) => None,
             };
             removed.ok_or(ManagementRefusal::NoPreviousSecret)
         };
@@ -461,6 +462,7 @@ impl ApplicationService {
                 Connection::OpenId(_) => ConnectionKind::OpenId,
                 Connection::ReverseProxy(_) => ConnectionKind::ReverseProxy,
                 Connection::Radius(_) => ConnectionKind::Radius,
+                Connection::SharedAccount(_) => ConnectionKind::SharedAccount,
             },
             source: application.source,
             level: application.requirement.level,
@@ -544,13 +546,14 @@ fn with_group_ids(groups: &Groups, application: &Application) -> Result<Applicat
 /// Returns the names of the settings that differ, for the process log. Only the level is logged with its value, because
 /// other settings can contain email addresses.
 fn changed_settings(before: &Application, after: &Application) -> String {
+    let secret = (before.shared_account() != after.shared_account()).then(|| "totp_secret".to_owned());
     let before = json!(ApplicationFields::from(before));
     let settings = ApplicationFields::from(after);
     let after = json!(settings);
     let changed = after.as_object().into_iter().flatten().filter(|(name, value)| before[name] != **value);
-    let mut names = changed.map(|(name, _)| match settings.level {
+    let names = changed.map(|(name, _)| match settings.level {
         Some(level) if name == "level" => detail::new_level(level),
         _ => name.clone(),
     });
-    names.join(", ")
+    names.chain(secret).join(", ")
 }

@@ -19,6 +19,8 @@ pub enum ConnectionKind {
     ReverseProxy,
     #[serde(rename = "radius")]
     Radius,
+    #[serde(rename = "shared-account")]
+    SharedAccount,
 }
 
 /// An application, without its secret.

@@ -135,3 +135,13 @@ connect-locked = Nach zu vielen falschen Codes gesperrt
     .text = Diese Anwendung lehnt alle Ihre Codes ab, bis Sie sie entsperren. Kamen die falschen Codes nicht von Ihnen, versucht vielleicht jemand, sie zu erraten: Informieren Sie { $contact }.
     .action = Entsperren
 connect-unlocked = { $name } ist entsperrt.
+
+shared-account-intro = Melden Sie sich auf der Website an, und geben Sie diesen Code ein, wenn sie danach fragt.
+shared-account-copy = Code kopieren
+    .done = Kopiert
+    .failed = Kopieren nicht möglich. Markieren Sie den Text und kopieren Sie ihn selbst.
+shared-account-next = Nächster Code: { $code }
+shared-account-paused = Diese Seite ruft keine neuen Codes mehr ab.
+shared-account-show = Aktuellen Code anzeigen
+shared-account-site = Website öffnen
+shared-account-audited = Dies ist ein gemeinsames Konto. Das Audit-Protokoll hält fest, wer seine Codes gesehen hat.

@@ -135,3 +135,13 @@ connect-locked = Locked after too many wrong codes
     .text = This application refuses all your codes until you unlock it. If the wrong codes were not yours, someone may be guessing: tell { $contact }.
     .action = Unlock
 connect-unlocked = { $name } is unlocked.
+
+shared-account-intro = Sign in at the site, and enter this code when it asks for one.
+shared-account-copy = Copy code
+    .done = Copied
+    .failed = Couldn’t copy. Select the text and copy it yourself.
+shared-account-next = Next code: { $code }
+shared-account-paused = This page has stopped fetching new codes.
+shared-account-show = Show the current code
+shared-account-site = Open the site
+shared-account-audited = This is a shared account. The audit log records who has seen its codes.

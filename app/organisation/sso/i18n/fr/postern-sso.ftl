@@ -135,3 +135,13 @@ connect-locked = Blocage après trop de codes erronés
     .text = Cette application refuse tous vos codes tant que vous ne l’avez pas débloquée. Si les codes erronés ne venaient pas de vous, quelqu’un essaie peut-être de les deviner : prévenez { $contact }.
     .action = Débloquer
 connect-unlocked = L’application { $name } est débloquée.
+
+shared-account-intro = Connectez-vous au site, puis saisissez ce code lorsqu’il vous le demande.
+shared-account-copy = Copier le code
+    .done = Copié
+    .failed = Copie impossible. Sélectionnez le texte et copiez-le vous-même.
+shared-account-next = Code suivant : { $code }
+shared-account-paused = Cette page ne récupère plus de nouveaux codes.
+shared-account-show = Afficher le code actuel
+shared-account-site = Ouvrir le site
+shared-account-audited = Il s’agit d’un compte partagé. Le journal d’audit indique qui a vu ses codes.

@@ -55,6 +55,8 @@ pub struct Losses {
     pub applications: BTreeSet<String>,
     /// The names of the applications that any of them has signed in to and that do not accept back-channel logouts.
     pub applications_without_logout: BTreeSet<String>,
+    /// The names of the shared accounts that admit any of them, whose passwords they may know.
+    pub shared_accounts: BTreeSet<String>,
     /// The names of the groups that administrators have put any of them into.
     pub groups: BTreeSet<String>,
 }
@@ -84,8 +86,12 @@ impl DiagnosisService {
                 continue;
             };
             let access = catalog.explain_applications(&principal, self.admin.now()).into_iter();
-            let allowed = access.filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
-            losses.applications.extend(allowed.map(|application| application.name));
+            for application in access.filter(|it| it.admitted_as.is_some()) {
+                if catalog.find(&application.id).is_some_and(|it| it.shared_account().is_some()) {
+                    losses.shared_accounts.insert(application.name.clone());
+                }
+                losses.applications.extend(application.verdict.is_allowed().then_some(application.name));
+            }
 
             let given =
                 account.organisation.groups.iter().filter(|id| !account.organisation.has_group_from_directory(**id));
@@ -94,16 +100,14 @@ impl DiagnosisService {
         Ok(losses)
     }
 
-    /// Returns [the applications](Losses::applications_without_logout) that the person has signed in to and that do not
-    /// accept back-channel logouts. Postern cannot end the person's sessions in those applications.
+    /// Like [`Self::losses`], for the one person whom `account` names.
     ///
     /// # Errors
     ///
     /// Fails if the admin may not read accounts, or no single account matches.
-    pub async fn applications_without_logout(&self, account: AccountRef<'_>) -> Result<Vec<String>> {
+    pub async fn losses_of_account(&self, account: AccountRef<'_>) -> Result<Losses> {
         self.admin.require(ReadAccounts)?;
-        let found = self.admin.find_account(account).await?;
-        Ok(self.admin.grants.applications_without_logout(found.id, &found.user).await?)
+        self.losses_of(&[self.admin.find_account(account).await?]).await
     }
 
     /// Loads everything that the console shows about a person. To find out whether a rate limit blocks them, this

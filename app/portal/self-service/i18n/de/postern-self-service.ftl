@@ -110,6 +110,7 @@ connect-tile = So verbinden Sie sich
     .no-app = Braucht eine Authenticator-App
     .mailbox = Braucht einen E-Mail-Code
     .locked = Nach falschen Codes gesperrt
+shared-account-tile = Code anzeigen
 
 ## Recovery codes
 

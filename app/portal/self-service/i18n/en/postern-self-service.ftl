@@ -110,6 +110,7 @@ connect-tile = How to connect
     .no-app = Needs an authenticator app
     .mailbox = Needs an email code
     .locked = Locked after wrong codes
+shared-account-tile = Show the code
 
 ## Recovery codes
 

@@ -110,6 +110,7 @@ connect-tile = Comment se connecter
     .no-app = Nécessite une application d’authentification
     .mailbox = Nécessite un code par e-mail
     .locked = Bloquée après des codes erronés
+shared-account-tile = Afficher le code
 
 ## Recovery codes
 

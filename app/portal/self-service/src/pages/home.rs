@@ -136,8 +136,13 @@ fn tool(Link { label, path }: Link) -> AnyView {
 /// Renders an application's tile. It links to the application, or to instructions for connecting to it. If the account
 /// lacks a factor that the application needs, it links to the page that adds one.
 fn tile(application: ApplicationVerdict, has_waiting_passkey: bool) -> AnyView {
-    let ApplicationVerdict { id, name, description, url, uses_radius, access, .. } = application;
+    let ApplicationVerdict { id, name, description, url, uses_radius, is_shared_account, access, .. } = application;
     let (href, icon, description) = match url {
+        _ if is_shared_account => (
+            Page::SHARED_ACCOUNT.with_query(&id_query(&id)),
+            IconName::ChevronRight,
+            description.or_else(|| Some(t!("shared-account-tile"))),
+        ),
         Some(url) if !uses_radius => (url, IconName::ArrowUpRight, description),
         _ => (
             Page::CONNECT.with_query(&id_query(&id)),

@@ -75,6 +75,7 @@ impl Class {
             action if is_anonymous && matches!(action.category(), "api_key" | "operator" | "quorum") => Self::Anonymous,
 
             Action::ApplicationOpened
+            | Action::ApplicationCodeShown
             | Action::AccessReviewExported
             | Action::AuditExported
             | Action::FactorAnomaly

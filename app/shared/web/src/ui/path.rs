@@ -80,6 +80,8 @@ crate::pages! {
     CHANGE_ADDRESS = "/account/address";
     /// Says how to connect to an application that has no URL, such as a VPN.
     CONNECT = "/account/connect";
+    /// Shows the current code of a shared account.
+    SHARED_ACCOUNT = "/account/code";
     /// Creates an app password.
     NEW_APP_PASSWORD = "/account/app-password";
     /// The console's overview. All its other pages are below this path.

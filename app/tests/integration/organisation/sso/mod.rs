@@ -4,3 +4,4 @@ pub mod app_passwords;
 pub mod forward_auth;
 mod grants;
 mod radius;
+mod shared_accounts;

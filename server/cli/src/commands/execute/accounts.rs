@@ -5,6 +5,7 @@ use std::fmt::Debug;
 
 use futures::TryStreamExt as _;
 use postern_admin::Admin;
+use postern_admin::Losses;
 use postern_admin::{
     AccountAction, AccountOperation, AccountQuery, ActionOutcome, AuditQuery, ExportFormat, Result, parse_end_date,
 };
@@ -51,14 +52,14 @@ pub async fn accounts(
 async fn apply(admin: &Admin, account: &str, operation: &AccountOperation) -> Result<Output> {
     let action = operation.action;
     if action == AccountAction::Delete {
-        let lookup = admin.diagnosis().applications_without_logout(&account).await;
+        let lookup = admin.diagnosis().losses_of_account(&account).await;
         admin.apply(&account, operation).await?;
         return Ok(access_ended(lookup));
     }
 
     Ok(match admin.apply(&account, operation).await? {
         ActionOutcome::Done if action == AccountAction::Disable => {
-            access_ended(admin.diagnosis().applications_without_logout(&account).await)
+            access_ended(admin.diagnosis().losses_of_account(&account).await)
         }
         ActionOutcome::Done => Output::done(),
         ActionOutcome::State(state) if action == AccountAction::Enable => {
@@ -69,12 +70,16 @@ async fn apply(admin: &Admin, account: &str, operation: &AccountOperation) -> Re
     })
 }
 
-/// Reports that an account was disabled or deleted. `lookup` lists the applications without back-channel logout, where
-/// Postern cannot end the account's sessions. The command succeeds even if that list could not be loaded.
-fn access_ended(lookup: Result<Vec<String>, impl Debug>) -> Output {
-    let names = best_effort("list_applications", lookup.map_err(|error| format!("{error:?}")));
-    let json = json!({ "done": true, "applications_without_logout": names });
-    Output::new(&json, |_| text::access_ended(names.as_deref()))
+/// Reports that an account was disabled or deleted, and what is left to do by hand. The command succeeds even if the
+/// `lookup` of that has failed.
+fn access_ended(lookup: Result<Losses, impl Debug>) -> Output {
+    let losses = best_effort("list_applications", lookup.map_err(|error| format!("{error:?}")));
+    let json = json!({
+        "done": true,
+        "applications_without_logout": losses.as_ref().map(|it| &it.applications_without_logout),
+        "shared_accounts": losses.as_ref().map(|it| &it.shared_accounts),
+    });
+    Output::new(&json, |_| text::access_ended(losses.as_ref()))
 }
 
 /// Reports that a change was made. If the account is still disabled afterwards, adds the `remedy` that would enable it.
@@ -156,7 +161,7 @@ mod tests {
         let output = access_ended(Err("the store is unavailable"));
 
         assert!(!output.has_failed);
-        assert_eq!(output.json, json!({ "done": true, "applications_without_logout": null }));
+        assert_eq!(output.json, json!({ "done": true, "applications_without_logout": null, "shared_accounts": null }));
         assert!(output.text.starts_with("Done.\nCould not list"), "{}", output.text);
     }
 }

@@ -73,6 +73,7 @@ pub const PAGES: &[(&str, &[Role])] = &[
     ("/applications/new", MANAGE),
     ("/applications/new/openid-connect", MANAGE),
     ("/applications/new/radius", MANAGE),
+    ("/applications/new/shared-account", MANAGE),
     ("/applications/new/recipe?id=nextcloud", MANAGE),
     ("/applications/new/reverse-proxy", MANAGE),
     ("/applications/icon?id=Wiki", MANAGE),
@@ -135,6 +136,11 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("applications/add-openid", &[("name", "Chat"), ("redirect_uris", REDIRECT_URI), ("level", "2")], MANAGE),
     ("applications/add-proxy", &[("name", "Mail"), ("hosts", "mail.example.org"), ("level", "2")], MANAGE),
     ("applications/add-radius", &[("name", "SSH"), ("radius_clients", "192.0.2.7"), ("level", "2")], MANAGE),
+    (
+        "applications/add-shared-account",
+        &[("name", "Registrar"), ("totp_secret", "GEZDGNBVGY3TQOJQ"), ("level", "2")],
+        MANAGE,
+    ),
     ("applications/groups", &[("id", "Wiki"), ("new_group", "staff"), ("new_name", "user")], MANAGE),
     (
         "applications/change",

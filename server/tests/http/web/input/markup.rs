@@ -202,6 +202,7 @@ impl Crawler {
         let client_id = register_application(app, "Wiki", false).await;
         self.page(&mut browser, "/admin/applications/new/openid-connect").await;
         self.page(&mut browser, "/admin/applications/new/radius").await;
+        self.page(&mut browser, "/admin/applications/new/shared-account").await;
         self.page(&mut browser, "/admin/applications/new/recipe?id=nextcloud").await;
         for payload in PAYLOADS {
             for (form, field) in [

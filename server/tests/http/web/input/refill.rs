@@ -215,6 +215,7 @@ async fn console_forms(journey: &mut Journey) {
         with_access(&[("name", "Chat"), ("redirect_uris", REDIRECT_URI), ("kind", "public"), ("allow_http", "yes")]);
     let proxy = with_access(&[("name", "Mail"), ("hosts", "mail.example.org")]);
     let recipe = with_access(&[("name", "Cloud"), ("url", "cloud.example.org"), ("administrators", "staff")]);
+    let shared = with_access(&[("name", "Registrar"), ("url", "https://example.com"), ("totp_secret", "GEZDGNBVGY3TQOJQ")]);
     let radius =
         [("name", "SSH"), ("radius_clients", "192.0.2.7"), ("allow_missing_message_authenticator", "yes"), access[0]];
     let seed = "3132333435363738393031323334353637383932";
@@ -227,6 +228,7 @@ async fn console_forms(journey: &mut Journey) {
         case("/admin/applications/new/openid-connect", "/forms/admin/applications/add-openid", &openid, ("redirect_uris", "chat")),
         case("/admin/applications/new/reverse-proxy", "/forms/admin/applications/add-proxy", &proxy, ("hosts", "a b/c")),
         case("/admin/applications/new/radius", "/forms/admin/applications/add-radius", &radius, ("radius_clients", "ssh")),
+        case("/admin/applications/new/shared-account", "/forms/admin/applications/add-shared-account", &shared, ("url", "example")),
         case("/admin/applications/new/recipe?id=nextcloud", "/forms/admin/applications/add-from-recipe", &recipe, ("name", "wiki")),
         case(&format!("/admin/applications/settings?id={wiki}"), "/forms/admin/applications/change", &[("description", "Notes"), ("allow_http", "yes"), ("scope", "profile"), ("algorithm", "ES256"), ("url", "")], ("url", "wiki")),
         case(&format!("/admin/applications/application?id={wiki}&tab=connection"), "/forms/admin/applications/groups", &[("new_group", "staff"), ("new_name", "user")], ("new_name", "a,b")),

@@ -234,8 +234,8 @@ async fn check_administrator(collector: &mut ErrorCollector) {
 async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mut ErrorCollector) {
     let id = register_application(app, "Wiki", false).await;
     let public_id = register_application(app, "App", true).await;
-    let [add_openid, add_proxy, add_radius, change, replace, remove] =
-        ["add-openid", "add-proxy", "add-radius", "change", "replace-secret", "remove"]
+    let [add_openid, add_proxy, add_radius, add_shared, change, replace, remove] =
+        ["add-openid", "add-proxy", "add-radius", "add-shared-account", "change", "replace-secret", "remove"]
             .map(|form| format!("/forms/admin/applications/{form}"));
     for (form, reason, field, value) in [
         (&add_openid, "no name", "name", ""),
@@ -246,6 +246,7 @@ async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mu
         (&add_proxy, "no host", "hosts", ""),
         (&add_proxy, "foreign host", "hosts", "chat.example.com"),
         (&add_radius, "source address", "radius_clients", "10.0.0.5/8"),
+        (&add_shared, "secret", "totp_secret", "123456"),
         (&change, "no name", "name", ""),
         (&change, "name taken", "name", "APP"),
         (&change, "redirect URI", "redirect_uris", "http://wiki.example.org/callback"),

@@ -51,7 +51,9 @@ pub fn application_form(
         let fields = vec![("level", application.level.to_string()), ("fresh", NO_FRESHNESS_LIMIT.to_string())];
         view! { <Hidden fields />{radius_level()} }.into_any()
     } else {
-        let level = level_field("level".into(), draft.level, None, |level| can_meet(coverage?, level));
+        let is_shared = application.connection == ConnectionKind::SharedAccount;
+        let lowest = if is_shared { level::SECOND_FACTOR } else { level::EMAIL_CODE };
+        let level = level_field("level".into(), lowest, draft.level, None, |level| can_meet(coverage?, level));
         let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
         view! { <div class="level-fields">{level}{fresh}</div> }.into_any()
     };

@@ -4,6 +4,7 @@
 //! for a person or submitted something invalid.
 
 use http::StatusCode;
+use postern_core::rules::level;
 use postern_management::{ApplicationView, ConnectionKind};
 
 use super::column::application_form;
@@ -134,7 +135,7 @@ fn level_fields(application: &ApplicationView, draft: &Draft) -> AnyView {
     let checked = draft.level == Some(INHERITED_LEVEL);
     let first =
         view! { <RadioCard field="level" value=INHERITED_LEVEL.to_string() label=same.clone() hints checked /> };
-    let level = level_field("level".into(), draft.level, Some(first.into_any()), |_| None);
+    let level = level_field("level".into(), level::EMAIL_CODE, draft.level, Some(first.into_any()), |_| None);
     view! { <div class="level-fields">{level}{fresh_field(draft, same)}</div> }.into_any()
 }
 

@@ -24,9 +24,18 @@ const MAX_AGES: [Duration; 5] = [
 
 /// Returns the fields `everyone`, `group` (repeated), `level` and `enrol` of the `form` for a new application.
 pub fn initial_fields(form: &'static str, groups: Vec<GroupView>) -> AnyView {
+    initial_fields_from(form, groups, level::EMAIL_CODE, DEFAULT_LEVEL)
+}
+
+/// Like [`initial_fields`], with the levels of a shared account.
+pub fn initial_shared_account_fields(form: &'static str, groups: Vec<GroupView>) -> AnyView {
+    initial_fields_from(form, groups, level::SECOND_FACTOR, level::PASSKEY)
+}
+
+fn initial_fields_from(form: &'static str, groups: Vec<GroupView>, lowest: u8, default: u8) -> AnyView {
     view! {
         {initial_who(form, groups)}
-        {level_field(FormField::new(form, "level"), Some(DEFAULT_LEVEL), None, |_| None)}
+        {level_field(FormField::new(form, "level"), lowest, Some(default), None, |_| None)}
         <div class="for-level-3">{enrolment_field(FormField::new(form, "enrol"))}</div>
     }
     .into_any()
@@ -181,10 +190,11 @@ fn search_results(draft: &Draft, people: AccountPage) -> AnyView {
     view! { {domain}<PersonPicker field="person" legend people is_multiple=true unavailable /> }.into_any()
 }
 
-/// Renders the choice of level. `first` is an extra option to show before the three levels, and `detail` can return an
-/// extra line of text for each level.
+/// Renders the choice of a level from `lowest` up. `first` is an extra option to show before the levels, and `detail`
+/// can return an extra line of text for each level.
 pub fn level_field(
     field: FormField,
+    lowest: u8,
     chosen: Option<u8>,
     first: Option<AnyView>,
     detail: impl Fn(u8) -> Option<String>,
@@ -200,7 +210,7 @@ pub fn level_field(
         (level::SECOND_FACTOR, t!("console-access-level", "second-factor")),
         (level::PASSKEY, t!("console-access-level", "passkey")),
     ];
-    let cards = meanings.into_iter().map(card).collect_view();
+    let cards = meanings.into_iter().filter(|(level, _)| *level >= lowest).map(card).collect_view();
     view! { <Fieldset legend=t!("console-required-level")>{first}{cards}</Fieldset> }.into_any()
 }
 

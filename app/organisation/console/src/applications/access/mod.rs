@@ -21,7 +21,7 @@ mod review;
 mod words;
 
 pub(super) use column::access_column;
-pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fields};
+pub(super) use fields::{initial_fields, initial_radius_fields, initial_shared_account_fields, parse_initial_fields};
 pub(super) use words::who_tags;
 
 use postern_management::ApplicationView;

@@ -1,0 +1,92 @@
+//! Adds a shared account, and shows its code to the admin who has just saved its secret. The other site asks for a code
+//! to finish the set-up, and that admin may not be among the people who are admitted.
+
+use postern_applications::{ApplicationFields, SharedCode};
+use postern_core::model::Secret;
+use postern_management::{ApplicationView, ConnectionKind};
+
+use super::access::{initial_shared_account_fields, parse_initial_fields};
+use super::fields::Fields;
+use super::new::{add_form, form_view, register, show_connection};
+use super::page::{Tab, can_change};
+use crate::prelude::*;
+use crate::trial::tried_form;
+
+const PAGE: Page = paths::NEW_SHARED_ACCOUNT;
+
+pub fn routes() -> Router<Console> {
+    PAGE.router(load_form).merge(tried_form::<AddSharedAccount>(PAGE))
+}
+
+async fn load_form(admin: Management, frame: Frame) -> UiResult {
+    admin.require(ManageApplications)?;
+    let empty = ApplicationFields::default();
+    let fields = Fields::new(AddSharedAccount::PATH, &empty);
+    let access = initial_shared_account_fields(AddSharedAccount::PATH, admin.groups().list().await?);
+    let fields = vec![fields.name(), fields.site(), fields.totp_secret(), access].into_any();
+    let page = form_view(frame, t!("console-shared-account"), add_form(AddSharedAccount::PATH, fields));
+    Ok(page_reply(t!("console-app-add"), page))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/add-shared-account", protocol = HtmlForm<Console>)]
+async fn add_shared_account(
+    name: Text,
+    url: Text,
+    totp_secret: SecretText,
+    level: Text,
+    enrol: Text,
+    everyone: Text,
+    #[server(default)] group: Vec<String>,
+) -> UiResult {
+    let admin: Management = AddSharedAccount::extract().await?;
+    let fields = ApplicationFields {
+        name: Some(name.text().to_owned()),
+        url: Some(url.text().to_owned()),
+        totp_secret: Some(Secret::new(totp_secret.text().to_owned())),
+        ..parse_initial_fields(&everyone, &group, &level)?
+    };
+    let (credentials, note) = register(&admin, &fields, None, enrol.is_checked()).await?;
+    show_set_up_code(&credentials.id, t!("console-shared-account", "added", name = name.text().trim()), note).await
+}
+
+fn note_key(id: &str) -> String {
+    format!("{PAGE}/{id}")
+}
+
+/// Leads to the Connection tab, which shows the code to this session for as long as a note lasts.
+pub async fn show_set_up_code(id: &str, outcome: String, note: Option<String>) -> UiResult {
+    let Visitor { site, context, .. } = extract().await?;
+    site.notes.put(&context, note_key(id), &true).await?;
+    Ok(show_connection(id, outcome, note))
+}
+
+/// Renders the panel with the code, if this session has just saved the secret of `application`.
+pub async fn set_up_code(
+    visitor: &Visitor,
+    admin: &Management,
+    application: &ApplicationView,
+) -> UiResult<Option<AnyView>> {
+    if application.connection != ConnectionKind::SharedAccount
+        || visitor.site.notes.get::<bool>(&visitor.context, note_key(&application.id)).await?.is_none()
+    {
+        return Ok(None);
+    }
+
+    let SharedCode { digits, left, period, .. } = admin.applications().set_up_code(&application.id).await?;
+    let panel = view! {
+        <Panel title=t!("console-shared-account-code") is_padded=true>
+            {hint_line(t!("console-shared-account-code", "hint"))}
+            <CodePanel code=digits.expose().clone() left period />
+        </Panel>
+    };
+    Ok(Some(panel.into_any()))
+}
+
+/// Says where the secret is, and offers to replace it.
+pub fn secret_value(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let replace = can_change(frame, application)
+        .then(|| quiet_link(t!("console-totp-secret", "replace"), Tab::Settings.url(&application.id)));
+    let text = t!("console-totp-secret", "hidden");
+    view! { <div>{hint_line(t!("console-totp-secret"))}<div class="inline-links">{text}{replace}</div></div> }
+        .into_any()
+}
