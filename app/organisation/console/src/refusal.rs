@@ -35,6 +35,7 @@ pub fn explain(refusal: &ManagementRefusal) -> String {
             t!("console-app-backchannel-uri")
         }
         InvalidField::Scopes => t!("console-app-scopes", "granted"),
+        InvalidField::Claims(_) => t!("console-app-custom-claims"),
         InvalidField::RefreshLifetime => t!("console-app-refresh-lifetime"),
         InvalidField::RecipeUrl => t!("console-recipe-address"),
         InvalidField::Algorithm => t!("console-app-algorithm"),

@@ -183,8 +183,12 @@ fn within(secs: u64) -> String {
 
 /// Returns the label that a setting has in the console. A setting without one keeps its name, so that none is hidden.
 fn label(name: &str) -> String {
-    if let Some(index) = name.strip_prefix("paths[").and_then(|rest| rest.strip_suffix(']')?.parse::<usize>().ok()) {
-        return t!("console-trial", "rule", number = (index + 1));
+    let number = |list: &str| Some(name.strip_prefix(list)?.strip_suffix(']')?.parse::<usize>().ok()? + 1);
+    if let Some(number) = number("paths[") {
+        return t!("console-trial", "rule", number = number);
+    }
+    if let Some(number) = number("claims[") {
+        return t!("console-trial", "claim", number = number);
     }
     match name {
         "name" => t!("console-name"),

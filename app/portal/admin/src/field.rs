@@ -13,6 +13,7 @@ pub enum Field {
     Address,
     Administrators,
     Admits,
+    Claims,
     Cursor,
     Days,
     Description,

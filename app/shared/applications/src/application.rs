@@ -13,6 +13,7 @@ use postern_core::model::{FactorLevel, GroupName, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::custom_claims::CustomClaim;
 use crate::openid::OpenIdConnection;
 use crate::proxy::{PathAccess, ProxyConnection};
 use crate::radius::RadiusConnection;
@@ -53,6 +54,9 @@ pub struct Application<G = GroupName, C = Connection<G>> {
     /// Which of a person's groups are sent to the application.
     #[serde(default = "SentGroups::default", skip_serializing_if = "SentGroups::is_all")]
     pub sent_groups: SentGroups<G>,
+    /// The custom claims of an application that uses OpenID Connect.
+    #[serde(default = "Vec::new", skip_serializing_if = "Vec::is_empty")]
+    pub claims: Vec<CustomClaim<G>>,
     /// The protocol and its settings.
     pub connection: C,
 }
@@ -147,6 +151,7 @@ impl<G, C> Application<G, C> {
             upcoming_level: self.upcoming_level,
             restrictions: self.restrictions.iter().map(|restriction| restriction.map_groups(convert)).collect(),
             sent_groups: self.sent_groups.map_groups(convert),
+            claims: self.claims.iter().filter_map(|claim| claim.map_group(convert)).collect(),
             connection,
         }
     }
@@ -318,10 +323,11 @@ impl Application {
         self.admitted_groups().filter(|group| self.sent_groups.omits(group)).cloned().collect()
     }
 
-    /// Returns every group that the application's settings mention, either to admit its members or to send its name.
-    /// The list is sorted.
+    /// Returns every group that the application's settings mention: to admit its members, to send its name or to give
+    /// its members a claim. The list is sorted.
     pub fn groups(&self) -> Vec<GroupName> {
-        self.admitted_groups().chain(self.sent_groups.groups()).cloned().sorted().dedup().collect()
+        let of_claims = self.claims.iter().filter_map(|claim| claim.group.as_ref());
+        self.admitted_groups().chain(self.sent_groups.groups()).chain(of_claims).cloned().sorted().dedup().collect()
     }
 }
 

@@ -109,6 +109,7 @@ fn describe_host(gate: &GateSettings, host: &HostPattern) -> Application {
         upcoming_level: None,
         restrictions: Vec::new(),
         sent_groups: sent_groups.map_or_default(|(_, list)| list.clone()),
+        claims: Vec::new(),
         connection: Connection::ReverseProxy(ProxyConnection { hosts: vec![host.clone()], paths, remote_user: None }),
     }
 }

@@ -16,6 +16,7 @@ use utoipa::ToSchema;
 
 use crate::algorithm::Algorithm;
 use crate::application::{Application, Connection, Source, UpcomingLevel};
+use crate::custom_claims::CustomClaim;
 use crate::invalid_field::InvalidField;
 use crate::lists::list;
 use crate::openid::{DEFAULT_REFRESH_LIFETIME, OpenIdConnection, SecretHash, is_redirect_uri, is_web_url};
@@ -102,6 +103,9 @@ pub struct ApplicationFields {
     /// OpenID Connect: the scopes that can be granted in addition to `openid`. An empty list allows only `openid`.
     /// Without `offline_access`, the application gets no refresh tokens. Default: all scopes.
     pub allowed_scopes: Option<Vec<String>>,
+    /// OpenID Connect: further claims for the ID token and userinfo, each as `NAME=JSON` or `GROUP:NAME=JSON`. For each
+    /// name, a person gets the value of the first row that fits them.
+    pub claims: Option<Vec<String>>,
     /// OpenID Connect: for how many seconds a refresh token works after its last use. Default: 30 days.
     pub refresh_lifetime: Option<u64>,
     /// OpenID Connect: whether redirect URIs may use http on a private network.
@@ -263,6 +267,7 @@ impl ApplicationFields {
             algorithm: self.algorithm.or(other.algorithm),
             scopes: self.scopes.or(other.scopes),
             allowed_scopes: self.allowed_scopes.or(other.allowed_scopes),
+            claims: self.claims.or(other.claims),
             refresh_lifetime: self.refresh_lifetime.or(other.refresh_lifetime),
             allow_http: self.allow_http.or(other.allow_http),
             recipe: self.recipe.or(other.recipe),
@@ -300,6 +305,7 @@ impl ApplicationFields {
             restrictions: Vec::new(),
             sent_groups: optional(self.send_groups.as_deref(), SentGroups::parse, InvalidField::SendGroups)?
                 .unwrap_or_default(),
+            claims: CustomClaim::parse_all(self.claims.as_deref().unwrap_or_default()).map_err(InvalidField::Claims)?,
             connection,
         };
 
@@ -435,6 +441,7 @@ impl ApplicationFields {
             ("algorithm", self.algorithm.is_some()),
             ("scopes", self.scopes.is_some()),
             ("allowed_scopes", self.allowed_scopes.is_some()),
+            ("claims", self.claims.is_some()),
             ("refresh_lifetime", self.refresh_lifetime.is_some()),
             ("allow_http", self.allow_http.is_some()),
             ("recipe", self.recipe.is_some()),
@@ -483,12 +490,21 @@ impl PathRuleFields {
 /// included.
 pub fn changed_values(before: Option<&Application>, after: Option<&Application>) -> Vec<AuditValue> {
     let [old_secret, new_secret] = [before, after].map(|it| it.and_then(Application::shared_account));
-    let [before, after] = [before, after].map(|it| serde_json::json!(it.map(ApplicationFields::from)));
+    let [before, after] = [before, after].map(|it| it.map_or_default(audited_settings));
     let mut values = AuditValue::differences(&before, &after);
     if new_secret.is_some() && new_secret != old_secret {
         values.push(AuditValue::change("totp_secret", None, Some("(hidden)")));
     }
     values
+}
+
+/// Returns the settings as JSON. Each custom claim is a setting of its own, because their order matters.
+fn audited_settings(application: &Application) -> serde_json::Value {
+    let mut settings = serde_json::json!(ApplicationFields { claims: None, ..application.into() });
+    for (index, claim) in application.claims.iter().enumerate() {
+        settings[format!("claims[{index}]")] = claim.to_string().into();
+    }
+    settings
 }
 
 impl From<&Application> for ApplicationFields {
@@ -518,6 +534,7 @@ impl From<&Application> for ApplicationFields {
             algorithm: openid.map(|openid| openid.algorithm.name().to_owned()),
             scopes: openid.map(|openid| scope_names(&openid.scopes)),
             allowed_scopes: openid.map(|openid| scope_names(&openid.allowed_scopes)),
+            claims: openid.map(|_| texts(&application.claims)),
             refresh_lifetime: openid.map(|openid| openid.refresh_lifetime.as_secs()),
             allow_http: openid.map(|openid| openid.allows_http),
             recipe: openid.and_then(|openid| openid.recipe.clone()),

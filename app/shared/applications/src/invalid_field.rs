@@ -4,6 +4,7 @@ use postern_core::factor::shared_secret::SecretError;
 use postern_identity::i18n;
 use serde::{Deserialize, Serialize};
 
+use crate::custom_claims::InvalidClaim;
 use crate::sent_groups::{SentGroup, SentGroups};
 
 /// A setting of an application that is missing or invalid.
@@ -59,6 +60,8 @@ pub enum InvalidField {
     GrantedScopeNotAllowed(String),
     /// The application has a list of groups to receive, but `groups` is missing from its allowed scopes.
     SentGroupsNotAllowed,
+    /// The custom claims.
+    Claims(InvalidClaim),
     /// The lifetime of refresh tokens.
     RefreshLifetime,
     /// The id of the recipe.
@@ -103,6 +106,7 @@ impl InvalidField {
             Self::Algorithm => "algorithm",
             Self::Scopes => "scopes",
             Self::AllowedScopes | Self::GrantedScopeNotAllowed(_) | Self::SentGroupsNotAllowed => "allowed_scopes",
+            Self::Claims(_) => "claims",
             Self::RefreshLifetime => "refresh_lifetime",
             Self::Recipe => "recipe",
             Self::RecipeUrl => "recipe.url",
@@ -140,6 +144,7 @@ impl InvalidField {
             Self::Scopes | Self::AllowedScopes => t!("application-expects-scopes"),
             Self::GrantedScopeNotAllowed(scope) => t!("application-expects-granted-scope", scope = scope),
             Self::SentGroupsNotAllowed => t!("application-expects-groups-scope"),
+            Self::Claims(invalid) => invalid.describe(),
             Self::RefreshLifetime => t!("application-expects-refresh-lifetime"),
             Self::Recipe => t!("application-expects-recipe"),
             Self::RecipeUrl => t!("application-expects-recipe-url"),

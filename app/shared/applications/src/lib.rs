@@ -18,7 +18,7 @@
 //! | `icon` | the uploaded icon of an application |
 //! | `recipe` | the recipe with which an application was added |
 //! | `restriction` | the stricter settings that older OpenID grants must still meet |
-//! | `sent_groups` | the groups that an application receives |
+//! | `sent_groups`, `custom_claims` | the groups and further claims that an application receives |
 //! | `fields`, `lists`, `invalid_field` | an application's settings as administrators enter them, and their validation |
 //! | `declarations` | the applications and rules that the configuration declares |
 //! | `groups` | the groups, by id and by name |
@@ -45,6 +45,7 @@ mod algorithm;
 mod app_passwords;
 mod application;
 mod catalog;
+mod custom_claims;
 mod declarations;
 mod directory_link;
 mod fields;
@@ -73,6 +74,7 @@ pub use access::{AccessVerdict, ApplicationAccess, ApplicationVerdict, Principal
 pub use algorithm::Algorithm;
 pub use application::{Application, Connection, OpenIdApplication, Source, UpcomingLevel};
 pub use catalog::{Catalog, HostProblem};
+pub use custom_claims::{CustomClaim, InvalidClaim};
 pub use declarations::{Declarations, GateSettings};
 pub use directory_link::{LinkStatus, LinkView, proposed_address};
 pub use fields::{

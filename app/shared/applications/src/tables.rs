@@ -64,8 +64,8 @@ fn first_page(index: &str) -> IndexRange {
 /// A stored application.
 pub fn application(id: &str) -> RecordKey<Application<GroupId>> {
     // The size limit has room for 50 members of 254 bytes each, plus either 20 path rules with 50 members each, or 16
-    // restrictions with 50 members and 10 redirect URIs each.
-    RecordKey::ordered(slot(), APPLICATIONS, id, 384 * KIB)
+    // restrictions with 50 members and 10 redirect URIs each and 50 custom claims.
+    RecordKey::ordered(slot(), APPLICATIONS, id, 448 * KIB)
 }
 
 /// The query for the first page of stored applications.

@@ -170,6 +170,10 @@ pub struct AppSettings {
     #[arg(long = "allowed-scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     allowed_scopes: Vec<String>,
+    /// A claim to send, to everyone or for the members of a group. For each name, the first that fits wins. Can be
+    /// repeated
+    #[arg(long = "claim", value_name = "[GROUP:]NAME=JSON", help_heading = "OpenID Connect")]
+    claims: Vec<String>,
     /// How long a refresh token stays valid after its last use. A new application has 30d
     #[arg(long, value_name = "DURATION", value_parser = parse::seconds, help_heading = "OpenID Connect")]
     refresh_lifetime: Option<u64>,
@@ -217,6 +221,7 @@ impl From<AppSettings> for ApplicationFields {
             algorithm: settings.algorithm,
             scopes: given(settings.scopes),
             allowed_scopes: given(settings.allowed_scopes),
+            claims: given(settings.claims),
             refresh_lifetime: settings.refresh_lifetime,
             allow_http: settings.allow_http,
             radius_clients: given(settings.radius_clients),

@@ -83,6 +83,7 @@ fn settings(application: &ApplicationView) -> String {
         ("group attribute", settings.radius_groups.clone()),
         ("Message-Authenticator", message_authenticator.map(str::to_owned)),
     ];
+    fields.extend(settings.claims.iter().flatten().map(|claim| ("claim", Some(claim.clone()))));
     fields.extend(settings.paths.iter().flatten().map(|rule| ("path", Some(format_path_rule(rule)))));
 
     let fields = fields.into_iter().filter_map(|(label, value)| Some(format!("  {label:21}  {}", value?)));

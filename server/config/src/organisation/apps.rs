@@ -71,6 +71,7 @@ impl ConfiguredApps {
                 "algorithm" => fields.algorithm = values.scalar(key, value, text),
                 "scopes" => fields.scopes = Some(values.list(key, value, text)),
                 "allowed_scopes" => fields.allowed_scopes = Some(values.list(key, value, text)),
+                "claims" => fields.claims = Some(values.list(key, value, text)),
                 "refresh_lifetime" => fields.refresh_lifetime = values.scalar(key, value, seconds),
                 "radius_clients" => fields.radius_clients = Some(values.list(key, value, text)),
                 "radius_groups" => fields.radius_groups = values.scalar(key, value, text),

@@ -167,3 +167,15 @@ async fn application_is_added_with_a_recipe() {
     let command = "apps add Charts --recipe grafana --url charts.example.org --admin zoe@example.org";
     expect(&postern, command, 0, &["Created the group grafana-admins"]);
 }
+
+#[tokio::test]
+async fn claims_are_added_replaced_and_removed() {
+    let postern = Postern::embedded().await;
+    expect(&postern, "groups create staff", 0, &[]);
+    let add = "apps add Photos --redirect-uri https://photos.example.org/cb --claim staff:ids=[1,2] --claim ids=[]";
+    expect(&postern, add, 0, &[]);
+    expect(&postern, "apps show Photos", 0, &["claim staff:ids=[1,2] claim ids=[]"]);
+
+    expect(&postern, "apps update Photos --claim SUB=1", 1, &["reserved"]);
+    assert!(!expect(&postern, "apps update Photos --claim ''", 0, &["Saved."]).contains("ids="));
+}

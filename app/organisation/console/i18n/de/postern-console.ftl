@@ -46,6 +46,7 @@ console-trial = Es wurde noch nichts gespeichert.
     .message-authenticator = Verlangt Message-Authenticator
     .new-icon = Das hochgeladene Bild
     .no-icon = Keines
+    .claim = Eigener Claim { $number }
 account-user-name = Benutzername
 
 ## Imported files. Names of columns and fields are not translated.
@@ -1145,7 +1146,7 @@ console-group-no-applications = Keine Anwendungen
 console-group-opens = Verwendung in Anwendungen
 console-group-opens-nothing = Keine Anwendung verwendet diese Gruppe. Um der Gruppe Zugang zu einer Anwendung zu geben, öffnen Sie die Seite der Anwendung.
 console-group-some-paths = Einzelne Pfade
-console-group-only-sent = Erhält nur den Gruppennamen
+console-group-only-sent = Erhält nur den Gruppennamen oder einen Claim
 console-group-add-people = Personen hinzufügen
 console-group-already-member = Mitglied
 console-group-continue = Weiter
@@ -1175,7 +1176,7 @@ console-group-more-members = { $count ->
         [one] und { $number } weitere Person
        *[other] und { $number } weitere
     }
-console-group-in-use = Diese Anwendungen verwenden die Gruppe noch. Entfernen Sie die Gruppe auf der Seite jeder Anwendung aus den Zugangsregeln und unter „Übermittelte Gruppen“.
+console-group-in-use = Diese Anwendungen verwenden die Gruppe noch. Entfernen Sie die Gruppe auf der Seite jeder Anwendung aus den Zugangsregeln und unter „Übermittelte Gruppen“. Prüfen Sie auch die eigenen Claims.
 console-group-back = Zurück zur Gruppe
 console-group-deleted = Die Gruppe { $name } wurde gelöscht.
 
@@ -1376,6 +1377,8 @@ console-app-can-open = { $name } hat Zugang.
 console-app-cannot-open-yet = { $name } hat noch keinen Zugang.
 console-app-cannot-open = { $name } hat keinen Zugang.
 console-app-claims = Claims
+console-app-custom-claims = Eigene Claims
+    .hint = Einer pro Zeile: quota=5 für alle oder staff:quota=20 für eine Gruppe. Der Wert ist JSON. Für jeden Namen gilt die erste Zeile, die auf die Person zutrifft.
 console-app-delete = Anwendung löschen
     .tokens = Niemand kann sich mehr über Postern bei der Anwendung anmelden, und ihre Tokens werden ungültig. Wer schon angemeldet ist, bleibt es, bis die Anwendung die Sitzung beendet.
     .final = Regeln und Einstellungen lassen sich nicht wiederherstellen.

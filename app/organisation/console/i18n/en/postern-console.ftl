@@ -47,6 +47,7 @@ console-trial = Nothing has been saved yet.
     .message-authenticator = Requires Message-Authenticator
     .new-icon = The uploaded picture
     .no-icon = None
+    .claim = Custom claim { $number }
 account-user-name = User name
 
 ## Imported files. Names of columns and fields are not translated.
@@ -1147,7 +1148,7 @@ console-group-no-applications = No applications
 console-group-opens = Applications that use it
 console-group-opens-nothing = No application uses this group. To give the group access to an application, open that application’s page.
 console-group-some-paths = Some paths
-console-group-only-sent = Only receives the group’s name
+console-group-only-sent = Only receives the group’s name or a claim
 console-group-add-people = Add people
 console-group-already-member = Member
 console-group-continue = Continue
@@ -1177,7 +1178,7 @@ console-group-more-members = { $count ->
         [one] and { $number } other
        *[other] and { $number } others
     }
-console-group-in-use = These applications still use the group. On each application’s page, remove the group from the access rules and from “Groups that it receives”.
+console-group-in-use = These applications still use the group. On each application’s page, remove the group from the access rules, from “Groups that it receives” and from the custom claims.
 console-group-back = Back to the group
 console-group-deleted = The group { $name } was deleted.
 
@@ -1378,6 +1379,8 @@ console-app-can-open = { $name } can open it.
 console-app-cannot-open-yet = { $name } cannot open it yet.
 console-app-cannot-open = { $name } cannot open it.
 console-app-claims = Claims
+console-app-custom-claims = Custom claims
+    .hint = One per line: quota=5 for everyone, or staff:quota=20 for a group. The value is JSON. For each name, a person gets the first line that fits them.
 console-app-delete = Delete application
     .tokens = Nobody can sign in to the application through Postern any more, and its tokens stop working. People who are already signed in stay signed in until the application ends their sessions.
     .final = The application’s rules and settings are deleted, and cannot be restored.

@@ -46,6 +46,7 @@ console-trial = Rien n’a encore été enregistré.
     .message-authenticator = Exige Message-Authenticator
     .new-icon = L’image envoyée
     .no-icon = Aucune
+    .claim = Attribut personnalisé { $number }
 account-user-name = Nom d’utilisateur
 
 ## Imported files. Names of columns and fields are not translated.
@@ -1146,7 +1147,7 @@ console-group-no-applications = Aucune application
 console-group-opens = Applications qui l’utilisent
 console-group-opens-nothing = Aucune application n’utilise ce groupe. Pour lui donner accès à une application, ouvrez la page de cette application.
 console-group-some-paths = Certains chemins
-console-group-only-sent = Reçoit seulement le nom du groupe
+console-group-only-sent = Reçoit seulement le nom du groupe ou un attribut
 console-group-add-people = Ajouter des personnes
 console-group-already-member = Membre
 console-group-continue = Continuer
@@ -1176,7 +1177,7 @@ console-group-more-members = { $count ->
         [one] et { $number } autre
        *[other] et { $number } autres
     }
-console-group-in-use = Ces applications utilisent encore le groupe. Sur la page de chacune, retirez le groupe des règles d’accès et des « Groupes transmis ».
+console-group-in-use = Ces applications utilisent encore le groupe. Sur la page de chacune, retirez le groupe des règles d’accès et des « Groupes transmis ». Vérifiez aussi les attributs personnalisés.
 console-group-back = Retour au groupe
 console-group-deleted = Le groupe { $name } a été supprimé.
 
@@ -1377,6 +1378,8 @@ console-app-can-open = { $name } y a accès.
 console-app-cannot-open-yet = { $name } n’y a pas encore accès.
 console-app-cannot-open = { $name } n’y a pas accès.
 console-app-claims = Attributs (claims)
+console-app-custom-claims = Attributs personnalisés (claims)
+    .hint = Un par ligne : quota=5 pour tout le monde, ou staff:quota=20 pour un groupe. La valeur est en JSON. Pour chaque nom, une personne reçoit la première ligne qui la concerne.
 console-app-delete = Supprimer l’application
     .tokens = Plus personne ne peut se connecter à l’application via Postern, et ses jetons cessent de fonctionner. Les personnes déjà connectées le restent jusqu’à ce que l’application ferme leur session.
     .final = Ses règles et ses paramètres sont perdus.

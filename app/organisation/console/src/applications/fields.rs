@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_applications::{Algorithm, ApplicationFields, MAX_ENTRIES, MAX_URI_LEN, RemoteUser, Scope};
+use postern_applications::{Algorithm, ApplicationFields, CustomClaim, MAX_ENTRIES, MAX_URI_LEN, RemoteUser, Scope};
 use postern_web::ui::prelude::*;
 use strum::IntoEnumIterator as _;
 
@@ -14,6 +14,9 @@ const REFRESH_LIFETIME_HOURS: [u64; 8] = [1, 8, 24, 7 * 24, 30 * 24, 90 * 24, 18
 
 /// The maximum length of a list field, in characters. It fits the largest allowed number of URIs, each on its own line.
 const MAX_LIST_CHARS: usize = MAX_ENTRIES * (MAX_URI_LEN + 1);
+
+/// The maximum length of the custom claims, in characters. Each row has room for its group too.
+const MAX_CLAIMS_CHARS: usize = CustomClaim::MAX_ROWS * (CustomClaim::MAX_ROW_BYTES + 100);
 
 /// Renders the fields that the forms for adding and changing an application share.
 pub struct Fields<'a> {
@@ -208,6 +211,13 @@ impl<'a> Fields<'a> {
         let chips: Vec<_> = Scope::optional().into_iter().map(chip).collect();
 
         view! { <Fieldset legend hint>{chips}</Fieldset> }.into_any()
+    }
+
+    pub fn claims(&self) -> AnyView {
+        let field = self.field("claims");
+        let value = self.saved.claims.as_deref().unwrap_or_default().join("\n");
+        let (label, hint) = (optional(&t!("console-app-custom-claims")), t!("console-app-custom-claims", "hint"));
+        view! { <TextArea field label value hint rows=3 maxlength=MAX_CLAIMS_CHARS mono=true /> }.into_any()
     }
 
     pub fn refresh_lifetime(&self) -> AnyView {

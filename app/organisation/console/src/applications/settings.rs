@@ -56,6 +56,7 @@ async fn change(
     backchannel_logout_uri: Text,
     #[server(default)] allowed_scope: Vec<String>,
     #[server(default)] scope: Vec<String>,
+    claims: Text,
     refresh_lifetime: Text,
     algorithm: Text,
     radius_clients: Text,
@@ -88,6 +89,7 @@ async fn change(
             backchannel_logout_uri: text(&backchannel_logout_uri),
             allowed_scopes: Some(allowed_scope),
             scopes: Some(scope),
+            claims: Some(claims.text().lines().filter(|row| !row.trim().is_empty()).map(str::to_owned).collect()),
             refresh_lifetime: parse_lifetime(&refresh_lifetime)?,
             algorithm: text(&algorithm),
             ..common
@@ -130,7 +132,7 @@ fn with_openid(allowed_scopes: &[String]) -> String {
 }
 
 /// Returns each form field with the value that the form shows for these settings, split into words.
-fn form_values(settings: &ApplicationFields) -> [(FormField, Vec<String>); 16] {
+fn form_values(settings: &ApplicationFields) -> [(FormField, Vec<String>); 17] {
     let list = |entries: &Option<Vec<String>>| entries.clone().unwrap_or_default();
     let checkbox = |is_checked: bool| words(is_checked.then_some("yes"));
     [
@@ -146,6 +148,7 @@ fn form_values(settings: &ApplicationFields) -> [(FormField, Vec<String>); 16] {
         (field!(Change.backchannel_logout_uri), words(settings.backchannel_logout_uri.as_deref())),
         (field!(Change.allowed_scope), list(&settings.allowed_scopes)),
         (field!(Change.scope), list(&settings.scopes)),
+        (field!(Change.claims), words(settings.claims.iter().flatten().map(String::as_str))),
         (field!(Change.refresh_lifetime), settings.refresh_lifetime.iter().map(u64::to_string).collect()),
         (field!(Change.algorithm), words(settings.algorithm.as_deref())),
         (field!(Change.radius_clients), list(&settings.radius_clients)),
@@ -205,6 +208,7 @@ fn settings_form(application: &ApplicationView) -> AnyView {
             fields.backchannel_uri(),
             fields.allowed_scopes(),
             fields.granted_scopes(),
+            fields.claims(),
             fields.refresh_lifetime(),
             fields.algorithm(),
         ]
@@ -243,7 +247,7 @@ fn read_only(settings: &ApplicationFields) -> AnyView {
 }
 
 /// Returns each setting as its field, its label, and its value if it has one.
-fn labelled_settings(settings: &ApplicationFields) -> [(FormField, String, Option<String>); 17] {
+fn labelled_settings(settings: &ApplicationFields) -> [(FormField, String, Option<String>); 18] {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
     let yes_if = |is_set: bool| is_set.then(|| t!("console-settings-yes"));
     let labelled = [
@@ -281,6 +285,7 @@ fn labelled_settings(settings: &ApplicationFields) -> [(FormField, String, Optio
             settings.allowed_scopes.as_deref().map(with_openid),
         ),
         (field!(Change.scope), t!("console-app-scopes", "granted"), list(&settings.scopes)),
+        (field!(Change.claims), t!("console-app-custom-claims"), list(&settings.claims)),
         (
             field!(Change.refresh_lifetime),
             t!("console-app-refresh-lifetime"),

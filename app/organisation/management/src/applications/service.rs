@@ -536,7 +536,13 @@ fn with_group_ids(groups: &Groups, application: &Application) -> Result<Applicat
     let id = |name: &GroupName| groups.find(name).map(|group| group.id);
     match application.groups().into_iter().find(|name| id(name).is_none()) {
         Some(name) => {
-            let field = if application.admits_group(&name) { Field::Who } else { Field::SendGroups };
+            let field = if application.admits_group(&name) {
+                Field::Who
+            } else if application.sent_groups.groups().contains(&name) {
+                Field::SendGroups
+            } else {
+                Field::Claims
+            };
             Err(AdminRefusal::UnknownGroup { field, name }.into())
         }
         None => Ok(application.map_groups(&id)),

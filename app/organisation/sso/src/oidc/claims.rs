@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_applications::{Catalog, Scope, Scopes};
+use postern_applications::{Catalog, CustomClaim, Scope, Scopes};
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, passkey};
 use postern_core::model::{FactorId, FactorLevel, Proof, Timestamp, User, UserId};
@@ -49,14 +49,17 @@ pub(super) fn about(
         add("email_verified", json!(is_verified));
     }
 
+    let Some(application) = catalog.find(client_id) else { return Ok(claims) };
+    let groups = catalog.groups().names(&account.organisation.groups);
+    let custom = CustomClaim::for_member(&application.claims, &groups);
+
     // If the application has an explicit list of groups, send them even without the `groups` scope. Otherwise a former
     // administrator of the application could remove that scope from the request, and the application would never learn
-    // that they have lost the role.
-    if let Some(application) = catalog.find(client_id)
-        && (scopes.contains(&Scope::Groups) || !application.sent_groups.is_all())
-    {
-        add("groups", json!(application.sent_names(catalog.groups().names(&account.organisation.groups))));
+    // that they have lost the role. Custom claims need no scope for the same reason.
+    if scopes.contains(&Scope::Groups) || !application.sent_groups.is_all() {
+        add("groups", json!(application.sent_names(groups)));
     }
+    claims.extend(custom);
     Ok(claims)
 }
 

@@ -35,6 +35,10 @@ application-expects-public = Ob eine bestehende Anwendung ein öffentlicher Clie
 application-expects-scopes = Erlaubt sind profile, email, groups und offline_access.
 application-expects-granted-scope = Diese Anwendung erhält immer den Scope { $scope }. Fügen Sie ihn deshalb zu ihren erlaubten Scopes hinzu.
 application-expects-groups-scope = Diese Anwendung hat eine Liste von Gruppen, die sie erhält. Der Scope groups muss deshalb erlaubt sein.
+application-expects-claim = Die Zeile { $row } ist ungültig. Schreiben Sie NAME=JSON oder GRUPPE:NAME=JSON, zum Beispiel staff:quota=20. Ein Name enthält nur ASCII-Zeichen und keine Leerzeichen.
+    .reserved = Der Name „{ $name }“ ist von OpenID Connect oder Postern reserviert. Wählen Sie einen anderen Namen.
+    .value = Der Wert von { $name } ist kein JSON. Setzen Sie Text in gerade doppelte Anführungszeichen, wie in tier="gold".
+    .size = Geben Sie bis zu { $count } Zeilen mit je bis zu { $row } Bytes an. Die Claims für eine Person dürfen zusammen bis zu { $sent } Bytes haben.
 application-expects-refresh-lifetime = Erlaubt ist eine Dauer von 1h bis 365d, zum Beispiel 90d.
 application-expects-recipe = Verwenden Sie eines der Rezepte, die „postern apps recipes“ auflistet. Ein Rezept lässt sich nur beim Hinzufügen einer Anwendung wählen.
 application-expects-recipe-url = Erlaubt ist die Adresse der Anwendung, etwa https://app.example.org, ohne Parameter und Sonderzeichen. http funktioniert auf localhost und, wenn Sie es erlauben, in einem privaten Netz.

@@ -35,6 +35,10 @@ application-expects-public = You cannot change whether an existing application i
 application-expects-scopes = Choose from the scopes profile, email, groups and offline_access.
 application-expects-granted-scope = This application always receives the scope { $scope }, so add that scope to its allowed scopes.
 application-expects-groups-scope = This application is set up to receive a list of groups, so the scope “groups” must be allowed.
+application-expects-claim = The row { $row } is not valid. Write NAME=JSON or GROUP:NAME=JSON, such as staff:quota=20. A name has only ASCII characters and no spaces.
+    .reserved = The name “{ $name }” is reserved by OpenID Connect or Postern. Choose another name.
+    .value = The value of { $name } is not JSON. Put text in straight double quotes, as in tier="gold".
+    .size = Give up to { $count } rows of up to { $row } bytes. The claims for one person can have up to { $sent } bytes in all.
 application-expects-refresh-lifetime = Use a duration from 1h to 365d, such as 90d.
 application-expects-recipe = Use one of the recipes that “postern apps recipes” lists. You can choose a recipe only when you add an application.
 application-expects-recipe-url = Give the application’s address, such as https://app.example.org, without a query string or special characters. You can use http for localhost, or on a private network if you allow that.

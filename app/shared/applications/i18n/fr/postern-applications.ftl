@@ -35,6 +35,10 @@ application-expects-public = Vous ne pouvez pas changer le type de client, publi
 application-expects-scopes = Ce champ accepte profile, email, groups et offline_access.
 application-expects-granted-scope = Cette application reçoit toujours la portée { $scope }. Ajoutez donc cette portée à ses portées autorisées.
 application-expects-groups-scope = Cette application a une liste de groupes qu’elle reçoit. La portée groups doit donc être autorisée.
+application-expects-claim = La ligne { $row } n’est pas valide. Écrivez NOM=JSON ou GROUPE:NOM=JSON, par exemple staff:quota=20. Un nom ne contient que des caractères ASCII, sans espace.
+    .reserved = Le nom « { $name } » est réservé par OpenID Connect ou par Postern. Choisissez un autre nom.
+    .value = La valeur de { $name } n’est pas du JSON. Mettez le texte entre guillemets droits, comme dans tier="gold".
+    .size = Indiquez jusqu’à { $count } lignes de { $row } octets au plus. Les attributs d’une personne ne peuvent pas dépasser { $sent } octets au total.
 application-expects-refresh-lifetime = Ce champ accepte une durée de 1h à 365d, par exemple 90d.
 application-expects-recipe = Utilisez l’une des recettes listées par « postern apps recipes ». Une recette ne peut être choisie qu’à l’ajout d’une application.
 application-expects-recipe-url = Ce champ accepte l’adresse de l’application, comme https://app.example.org, sans paramètres ni caractères spéciaux. http fonctionne sur localhost et, si vous l’autorisez, sur un réseau privé.

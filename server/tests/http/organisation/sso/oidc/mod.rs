@@ -2,6 +2,7 @@
 
 pub mod client;
 mod conformance;
+mod custom_claims;
 mod devices;
 mod holes;
 mod introspection;
