@@ -20,7 +20,7 @@ settings! {
         /// Number of Redis replicas that must acknowledge each write within a second, so that a failover cannot lose
         /// it: 0 to 10. By default, writes wait for one replica if Redis has any. Set this to 0 after you have removed
         /// all replicas for good.
-        wait_replicas: Option<u32> = optional("redis.wait_replicas", integer(0..=10)),
+        wait_replicas: Option<u32> = optional("redis.wait_replicas", integer(0..=10)).allow_integer(),
         /// PEM file with the CA certificates to trust for Redis, instead of the system's CA certificates.
         ca_file: Option<PathBuf> = optional("redis.ca_file", parse::file),
         /// PEM file with a client certificate and its chain, if Redis requires a client certificate.

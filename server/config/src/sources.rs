@@ -282,7 +282,7 @@ fn is_service_link(name: &str, value: &str) -> bool {
 fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
     let default = setting.default.unwrap_or_default();
     let is_duration = default == NEVER || humantime::parse_duration(default).is_ok();
-    let is_number = is_duration || default.parse::<u64>().is_ok();
+    let is_number = setting.is_integer || is_duration || default.parse::<u64>().is_ok();
     let is_boolean = setting.is_boolean || default.parse::<bool>().is_ok();
 
     let expected = match value {

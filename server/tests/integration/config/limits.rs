@@ -104,3 +104,12 @@ fn shortened_session_timeouts_turn_staying_signed_in_off_unless_it_is_asked_for(
         assert_eq!(stay.map(|stay| stay.as_secs() / 86_400), days, "{text}");
     }
 }
+
+#[test]
+fn number_needs_no_quotes_even_if_its_default_is_no_number() {
+    let text = "redis.url = 'redis://127.0.0.1'\nredis.wait_replicas = 1\naudit.max_bytes = 268435456";
+    let key = ("POSTERN_MASTER_KEY", testkit::process::MASTER_KEY);
+    let config = load_file(text, variables(&[key])).expect("a valid configuration");
+
+    assert_eq!(config.settings.audit_max_bytes, Some(268_435_456));
+}

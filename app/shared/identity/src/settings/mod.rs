@@ -85,7 +85,7 @@ crate::settings! {
         /// Size of the audit log at which its oldest events are dropped, in bytes: 64 KiB to 1 TiB. With `auto`, the
         /// limit is a fifth of the disk space that the embedded store has, or half of the `maxmemory` of Redis, but at
         /// least 256 MiB.
-        pub audit_max_bytes: Option<u64> = setting("audit.max_bytes", "auto", integer_or_auto(1 << 16..=1 << 40)),
+        pub audit_max_bytes: Option<u64> = setting("audit.max_bytes", "auto", integer_or_auto(1 << 16..=1 << 40)).allow_integer(),
         /// How many emails can be requested from one network in an hour: 1 to 10000. An IPv6 /48 may request ten times
         /// as many. Each MFA API key is counted separately, and its limit is this number or 150, whichever is higher.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),

@@ -56,6 +56,7 @@ pub enum Secrecy {
 
 /// Metadata for a configuration setting.
 #[derive(Clone, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Setting {
     /// The dotted path in the configuration file.
     pub name: String,
@@ -73,6 +74,8 @@ pub struct Setting {
     /// Whether the configuration file may give the value as a TOML boolean, even though the setting has no boolean
     /// default.
     pub is_boolean: bool,
+    /// Whether the configuration file may give the value as a TOML integer, even though the default is no number.
+    pub is_integer: bool,
     /// Whether the value is a table of strings. The configuration file can use any TOML table for it, and other sources
     /// use TOML's inline table syntax.
     pub is_table: bool,
@@ -141,6 +144,12 @@ impl<T: 'static> Field<T> {
 
     pub(crate) fn allow_boolean(mut self) -> Self {
         self.settings[0].is_boolean = true;
+        self
+    }
+
+    /// Lets the configuration file give the value as a TOML integer.
+    pub fn allow_integer(mut self) -> Self {
+        self.settings[0].is_integer = true;
         self
     }
 

@@ -27,7 +27,7 @@ settings! {
         max_lifetime: Duration = setting(MAX_LIFETIME, &DEFAULT_MAX_LIFETIME, timeout),
         /// How long a session lasts if the person chooses "Stay signed in": 1d to 90d. `never` removes that choice. The
         /// default is 30d, or `never` if you have shortened `session.idle_timeout` or `session.max_lifetime`.
-        stay: Option<Option<Duration>> = optional("session.trust_browser_for", days_or_never(90)),
+        stay: Option<Option<Duration>> = optional("session.trust_browser_for", days_or_never(90)).allow_integer(),
     }
 }
 
