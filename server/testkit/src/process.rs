@@ -19,10 +19,9 @@ use crate::redis::free_port;
 /// A fixed master key for tests.
 pub const MASTER_KEY: &str = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
-/// Returns the path of the `postern` binary. Cargo puts it above the `deps` directory that contains the running test.
+/// Returns the path of the `postern` binary, which Cargo and nextest give to the tests of its package.
 pub fn binary() -> PathBuf {
-    let test = std::env::current_exe().expect("the path of this test");
-    test.ancestors().nth(2).expect("the directory of the build profile").join("postern")
+    std::env::var_os("CARGO_BIN_EXE_postern").expect("Cargo or nextest runs this test").into()
 }
 
 /// Reruns the current test in a child process. Needed to assert exact metric values, because the metrics recorder is
