@@ -29,24 +29,28 @@ impl ErrorLog {
     fn install() {
         static INSTALLED: Once = Once::new();
         INSTALLED.call_once(|| {
-            let log =
-                tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(Self).with_ansi(false);
+            let log = tracing_subscriber::fmt()
+                .with_max_level(tracing::Level::ERROR)
+                .with_writer(Self)
+                .with_ansi(false)
+                .with_thread_ids(true);
             tracing::subscriber::set_global_default(log.finish()).expect("no other subscriber is set");
         });
     }
 
     fn contains(text: &str) -> bool {
-        Self::count(text) > 0
+        Self::count(|line| line.contains(text)) > 0
     }
 
-    fn count(text: &str) -> usize {
+    fn count(matches: impl Fn(&str) -> bool) -> usize {
         let log = ERRORS.lock().unwrap_or_else(PoisonError::into_inner);
-        String::from_utf8_lossy(&log).lines().filter(|line| line.contains(text)).count()
+        String::from_utf8_lossy(&log).lines().filter(|line| matches(line)).count()
     }
 
-    /// Counts logged post-commit errors. These do not fail the request.
+    /// Counts the post-commit errors that this test's thread has logged. These do not fail the request.
     fn post_commit_errors() -> usize {
-        Self::count("post-commit step failed")
+        let thread = format!("{:0>2?}", std::thread::current().id());
+        Self::count(|line| line.contains("post-commit step failed") && line.contains(&thread))
     }
 }
 
