@@ -121,10 +121,10 @@ async fn apps(
 
             let administrators = account.map(ApplicationAdmins::Account);
             let added = service.register_with(&fields, administrators.as_ref()).await?;
-            if fields.totp_secret.is_none() {
-                return Ok(Output::new(&added, credentials));
+            match &fields.totp_secret {
+                Some(secret) => with_set_up_code(admin, &added.id, secret, Output::new(&added, apps_text::notes)).await,
+                None => Output::new(&added, credentials),
             }
-            with_set_up_code(admin, &added.id, Output::new(&added, apps_text::notes)).await
         }
         AppsCommand::Recipes => recipes::list(),
         AppsCommand::List => Output::new(service.list().await?.as_slice(), apps_text::applications),
@@ -148,10 +148,10 @@ async fn apps(
                 service.change(&application.name, &fields).await?
             };
             let output = Output::new(&change, apps_text::change);
-            if dry_run || fields.totp_secret.is_none() {
-                return Ok(output);
+            match fields.totp_secret.filter(|_| !dry_run) {
+                Some(secret) => with_set_up_code(admin, &change.application.id, &secret, output).await,
+                None => output,
             }
-            with_set_up_code(admin, &change.application.id, output).await
         }
         AppsCommand::Remove(application) => service.remove(&application.target.name).await.map(|()| Output::done())?,
         AppsCommand::NewSecret(application) => {
@@ -170,12 +170,14 @@ async fn apps(
 }
 
 /// Adds the current code of the shared account `id`. Its secret is saved by now, so a failure only leaves the code out.
-async fn with_set_up_code(admin: &Management, id: &str, mut output: Output) -> Output {
-    let code = admin.applications().set_up_code(id).await.map_err(|error| format!("{error:?}"));
-    if let Some(SharedCode { digits, left, .. }) = best_effort("set_up_code", code) {
+async fn with_set_up_code(admin: &Management, id: &str, secret: &Secret<String>, mut output: Output) -> Output {
+    let code = admin.applications().set_up_code(id, secret).await.map_err(|error| format!("{error:?}"));
+    if let Some(SharedCode { digits, left, next, .. }) = best_effort("set_up_code", code).flatten() {
         let digits = digits.expose();
         output.json["code"] = json!(digits);
-        output.text += &text::lines([format!("To finish the site's set-up, enter the code {digits} within {left} s.")]);
+        let next = next.map_or_default(|next| format!(", or {} after that", next.expose()));
+        output.text +=
+            &text::lines([format!("To finish the site's set-up, enter the code {digits} within {left} s{next}.")]);
     }
     output
 }

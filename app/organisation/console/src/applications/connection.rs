@@ -10,10 +10,10 @@ use postern_management::{
 use postern_sso::oidc::path;
 use strum::IntoEnumIterator as _;
 
-use super::page::{Tab, replace_secret_button, warnings};
+use super::page::{Tab, can_change, replace_secret_button, warnings};
 use super::proxies::{Proxy, ProxyFile};
+use super::radius;
 use super::recipe::AppliedRecipe;
-use super::{radius, shared_account};
 use crate::prelude::*;
 
 /// For how long after its last request an application counts as connected.
@@ -29,7 +29,7 @@ pub fn connection_panel(frame: &Frame, profile: &ApplicationProfile, settings: &
         }
         ConnectionKind::ReverseProxy => (proxy_values(application, settings), proxy_links(&application.id)).into_any(),
         ConnectionKind::Radius => radius_values(frame, application, settings),
-        ConnectionKind::SharedAccount => shared_account::secret_value(frame, application),
+        ConnectionKind::SharedAccount => totp_secret(frame, application),
     };
     values_panel(frame, profile, t!("console-app-connection"), content)
 }
@@ -124,6 +124,15 @@ fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
     let is_shared = application.connection == ConnectionKind::Radius;
     let label = if is_shared { t!("console-radius-secret") } else { t!("console-app-secret") };
     view! { <div>{hint_line(label)}<div class="inline-links">{text}{replace}</div></div> }.into_any()
+}
+
+/// Says where the secret of a shared account is, and offers to replace it.
+fn totp_secret(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let replace = can_change(frame, application)
+        .then(|| quiet_link(t!("console-totp-secret", "replace"), Tab::Settings.url(&application.id)));
+    let text = t!("console-totp-secret", "hidden");
+    view! { <div>{hint_line(t!("console-totp-secret"))}<div class="inline-links">{text}{replace}</div></div> }
+        .into_any()
 }
 
 fn endpoints(issuer: &str) -> AnyView {

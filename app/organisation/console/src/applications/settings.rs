@@ -105,8 +105,8 @@ async fn change(
     };
 
     let change = admin.applications().change_version(&saved.id, &saved.settings.version(), &fields).await?;
-    if fields.totp_secret.is_some() {
-        return show_set_up_code(&saved.id, t!("console-app-saved"), None).await;
+    if let Some(entered) = &fields.totp_secret {
+        return show_set_up_code(&saved.id, entered, t!("console-app-saved"), None).await;
     }
 
     let changed = change.application.settings.hosts.unwrap_or_default();

@@ -8,7 +8,6 @@ use postern_management::{ApplicationView, ConnectionKind};
 use super::access::{initial_shared_account_fields, parse_initial_fields};
 use super::fields::Fields;
 use super::new::{add_form, form_view, register, show_connection};
-use super::page::{Tab, can_change};
 use crate::prelude::*;
 use crate::trial::tried_form;
 
@@ -39,14 +38,16 @@ async fn add_shared_account(
     #[server(default)] group: Vec<String>,
 ) -> UiResult {
     let admin: Management = AddSharedAccount::extract().await?;
+    let secret = Secret::new(totp_secret.text().to_owned());
     let fields = ApplicationFields {
         name: Some(name.text().to_owned()),
         url: Some(url.text().to_owned()),
-        totp_secret: Some(Secret::new(totp_secret.text().to_owned())),
+        totp_secret: Some(secret.clone()),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
     let (credentials, note) = register(&admin, &fields, None, enrol.is_checked()).await?;
-    show_set_up_code(&credentials.id, t!("console-shared-account", "added", name = name.text().trim()), note).await
+    show_set_up_code(&credentials.id, &secret, t!("console-shared-account", "added", name = name.text().trim()), note)
+        .await
 }
 
 fn note_key(id: &str) -> String {
@@ -54,9 +55,9 @@ fn note_key(id: &str) -> String {
 }
 
 /// Leads to the Connection tab, which shows the code to this session for as long as a note lasts.
-pub async fn show_set_up_code(id: &str, outcome: String, note: Option<String>) -> UiResult {
+pub async fn show_set_up_code(id: &str, entered: &Secret<String>, outcome: String, note: Option<String>) -> UiResult {
     let Visitor { site, context, .. } = extract().await?;
-    site.notes.put(&context, note_key(id), &true).await?;
+    site.notes.put(&context, note_key(id), entered).await?;
     Ok(show_connection(id, outcome, note))
 }
 
@@ -66,27 +67,21 @@ pub async fn set_up_code(
     admin: &Management,
     application: &ApplicationView,
 ) -> UiResult<Option<AnyView>> {
-    if application.connection != ConnectionKind::SharedAccount
-        || visitor.site.notes.get::<bool>(&visitor.context, note_key(&application.id)).await?.is_none()
+    if application.connection == ConnectionKind::SharedAccount
+        && let Some(entered) = visitor.site.notes.get(&visitor.context, note_key(&application.id)).await?
+        && let Some(code) = admin.applications().set_up_code(&application.id, &entered).await?
     {
-        return Ok(None);
+        return Ok(Some(code_panel(code)));
     }
+    Ok(None)
+}
 
-    let SharedCode { digits, left, period, .. } = admin.applications().set_up_code(&application.id).await?;
-    let panel = view! {
+fn code_panel(SharedCode { digits, left, period, .. }: SharedCode) -> AnyView {
+    view! {
         <Panel title=t!("console-shared-account-code") is_padded=true>
             {hint_line(t!("console-shared-account-code", "hint"))}
             <CodePanel code=digits.expose().clone() left period />
         </Panel>
-    };
-    Ok(Some(panel.into_any()))
-}
-
-/// Says where the secret is, and offers to replace it.
-pub fn secret_value(frame: &Frame, application: &ApplicationView) -> AnyView {
-    let replace = can_change(frame, application)
-        .then(|| quiet_link(t!("console-totp-secret", "replace"), Tab::Settings.url(&application.id)));
-    let text = t!("console-totp-secret", "hidden");
-    view! { <div>{hint_line(t!("console-totp-secret"))}<div class="inline-links">{text}{replace}</div></div> }
-        .into_any()
+    }
+    .into_any()
 }

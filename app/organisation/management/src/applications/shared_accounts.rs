@@ -2,6 +2,7 @@
 
 use postern_admin::AdminRefusal;
 use postern_applications::{InvalidField, SharedCode};
+use postern_core::factor::shared_secret::SharedSecret;
 use postern_core::model::Permission::ManageApplications;
 use postern_core::model::Secret;
 use postern_identity::audit::Action;
@@ -10,20 +11,21 @@ use super::service::ApplicationService;
 use crate::error::{ManagementRefusal, Result};
 
 impl ApplicationService {
-    /// Returns the current code of a shared account, with which whoever has just saved its secret finishes the set-up
-    /// at the other site.
+    /// Returns the current code of a shared account, with which an admin finishes the set-up at the other site. Returns
+    /// `None` unless `entered` is the saved secret, so nobody gets a code here who could not compute it.
     ///
     /// # Errors
-    /// Fails if the admin may not manage applications or uses a token, or there is no such shared account.
-    pub async fn set_up_code(&self, application: &str) -> Result<SharedCode> {
+    /// Fails if the admin may not manage applications, or there is no such application.
+    pub async fn set_up_code(&self, application: &str, entered: &Secret<String>) -> Result<Option<SharedCode>> {
         self.admin.require(ManageApplications)?;
-        if self.admin.actor().token.is_some() {
-            return Err(AdminRefusal::Forbidden.into());
-        }
         let catalog = self.admin.registry.refresh().await?;
         let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
-        let secret = application.shared_account().ok_or_else(other_connection)?;
-        Ok(self.admin.registry.show_code(application, secret, self.admin.event(Action::ApplicationCodeShown)).await?)
+        let entered: Option<SharedSecret> = entered.expose().parse().ok();
+        let Some(secret) = entered.filter(|secret| application.shared_account() == Some(secret)) else {
+            return Ok(None);
+        };
+        let event = self.admin.event(Action::ApplicationCodeShown);
+        Ok(Some(self.admin.registry.show_code(application, &secret, event).await?))
     }
 
     /// Returns the secret of a shared account, after recording that in the audit log.
@@ -36,13 +38,11 @@ impl ApplicationService {
         }
         let catalog = self.admin.registry.refresh().await?;
         let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
-        let secret = application.shared_account().ok_or_else(other_connection)?;
+        let other_kind =
+            || ManagementRefusal::InvalidApplication(InvalidField::OfOtherConnection("totp_secret".to_owned()));
+        let secret = application.shared_account().ok_or_else(other_kind)?;
         let event = self.admin.event(Action::ApplicationSecretShown).application(application.audited());
         self.admin.audit_log.record(event).await?;
         Ok(secret.to_text(&application.name))
     }
-}
-
-fn other_connection() -> ManagementRefusal {
-    ManagementRefusal::InvalidApplication(InvalidField::OfOtherConnection("totp_secret".to_owned()))
 }
