@@ -1,5 +1,14 @@
 // Encrypts test exports as other authenticator apps do, using Node's own cryptography.
-import { argon2Sync, createCipheriv, createHash, createHmac, hkdfSync, pbkdf2Sync, randomBytes, scryptSync } from "node:crypto";
+import {
+  argon2Sync,
+  createCipheriv,
+  createHash,
+  createHmac,
+  hkdfSync,
+  pbkdf2Sync,
+  randomBytes,
+  scryptSync,
+} from "node:crypto";
 
 const serialize = (/** @type {unknown} */ json) => Buffer.from(JSON.stringify(json));
 

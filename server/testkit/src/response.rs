@@ -162,7 +162,11 @@ impl TestResponse {
     /// Returns whether the form that posts to `action` has a checkbox with this name, checked or not.
     pub(crate) fn has_checkbox(&self, action: &str, name: &str) -> bool {
         let checkbox = select(&format!("input[type='checkbox'][name='{name}']"));
-        self.html().select(&select(&form_selector(action))).any(|form| form.select(&checkbox).next().is_some())
+        let html = self.html();
+        html.select(&select(&form_selector(action))).any(|form| {
+            let mut owners = html.select(&checkbox).filter_map(|field| field.attr("form"));
+            form.select(&checkbox).next().is_some() || owners.any(|id| form.attr("id") == Some(id))
+        })
     }
 
     #[track_caller]

@@ -96,7 +96,7 @@ pub(super) static VPN: Application = Application::new("vpn", "VPN", "The office 
 /// Accounts at other sites. The demo's employee can get the codes of both, and needs her passkey for the first.
 pub(super) static SHARED_ACCOUNTS: [Application; 2] = [
     Application::new("registrar", "Domain registrar", "Our domain names", &["finance", "it"], 3),
-    Application::new("supplies", "Office supplies", "The team’s account at the shop", &[STAFF], 2),
+    Application::new("supplies", "Office supplies", "Paper, toner and coffee", &[STAFF], 2),
 ];
 
 /// A person's strongest way to sign in.

@@ -75,6 +75,7 @@ async fn load_first_step(visitor: &Visitor, sign_in: &SignIn, flash: FlashMessag
         remembered: remembered_address(visitor, sign_in).await?,
         can_sign_up: sign_in.is_sign_up_open(),
         has_factors: has_unsaved_factors(visitor, sign_in).await?,
+        stays: visitor.context.session.stays,
     };
     Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&visitor.site.origin(), visitor.site.now())))
 }
@@ -316,6 +317,8 @@ pub struct FirstStep {
     pub login_hint: Option<String>,
     /// Whether the visitor has set up second factors in the walkthrough, and can save them to an account.
     pub has_factors: bool,
+    /// Whether the visitor ticked "Stay signed in" before coming back to correct the address.
+    pub stays: bool,
 }
 
 impl FirstStep {
@@ -325,7 +328,7 @@ impl FirstStep {
         // name of an application.
         let sign_up = (self.can_sign_up && self.application.is_some())
             .then(|| view! { <p class="footnote">{t!("sign-in-can-sign-up")}</p> });
-        let Self { flash, remembered, login_hint, has_factors, .. } = self;
+        let Self { flash, remembered, login_hint, has_factors, stays, .. } = self;
         let field = field!(SendCode.address);
         let remembered = remembered.filter(|_| login_hint.is_none() && field.submitted().is_none());
         let forget = remembered.is_some().then(not_you);
@@ -340,7 +343,7 @@ impl FirstStep {
         };
         let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
         let save = has_factors.then(save_first);
-        let checked = field!(VerifyPasskey.stay).is_checked("yes", false);
+        let checked = field!(VerifyPasskey.stay).is_checked("yes", stays);
 
         view! {
             <CardPage class="sign-in">

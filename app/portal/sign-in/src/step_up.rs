@@ -81,7 +81,7 @@ async fn cancel() -> UiResult {
     }
 
     let origin = ReturnAddress::current().map(|address| address.page());
-    if let Some(origin) = origin.filter(|page| !page.opens_application()) {
+    if let Some(origin) = origin.filter(|page| !page.checks_access()) {
         return Ok(Reply::redirect_to(origin.path()));
     }
 
@@ -236,7 +236,7 @@ pub fn StepUpPage(
 pub fn challenge_step(form: Option<&RefusedForm>, reason: Option<InsufficientProof>, challenge: AnyView) -> AnyView {
     let lede = match form {
         Some(form) if form.can_be_resumed() => t!("step-up-intro-resumed"),
-        Some(form) if form.page.opens_application() => {
+        Some(form) if form.page.checks_access() => {
             t!("step-up-intro-application", host = form.echoed("host").unwrap_or_default())
         }
         Some(form) if form.page.is_admin() => t!("step-up-intro-admin"),

@@ -113,6 +113,17 @@ impl CustomClaim {
         Ok(Self { group, name: name.to_owned(), json: value.to_string() })
     }
 
+    /// Returns the rows that never apply, because an earlier row with the same name fits everybody whom they fit.
+    pub(super) fn unreachable(rows: &[Self]) -> impl Iterator<Item = &Self> {
+        let covers = |earlier: &Self, row: &Self| {
+            earlier.name == row.name && (earlier.group.is_none() || earlier.group == row.group)
+        };
+        rows.iter()
+            .enumerate()
+            .filter(move |(at, row)| rows[..*at].iter().any(|it| covers(it, row)))
+            .map(|(_, row)| row)
+    }
+
     /// Returns the claims of a member of `groups`: for each name, the value of the first row that fits.
     pub fn for_member(rows: &[Self], groups: &[GroupName]) -> Map<String, Value> {
         let mut claims = Map::new();
@@ -174,6 +185,13 @@ mod tests {
         assert_eq!(claims(&["staff", "it"]), json!({ "quota": 100, "admin": true }));
         assert_eq!(claims(&["staff"]), json!({ "quota": 20 }));
         assert_eq!(claims(&[]), json!({ "quota": 5 }));
+    }
+
+    #[test]
+    fn row_after_one_that_fits_the_same_people_is_unreachable() {
+        let rows = parse(&["it:a=1", "it:a=2", "a=3", "staff:a=4", "staff:b=5"]).expect("rows");
+
+        assert_eq!(CustomClaim::unreachable(&rows).collect::<Vec<_>>(), [&rows[1], &rows[3]]);
     }
 
     #[test]

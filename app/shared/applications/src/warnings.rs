@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::application::{Application, Source};
 use crate::catalog::{Catalog, HostProblem};
+use crate::custom_claims::CustomClaim;
 use crate::proxy::PathAccess;
 use postern_identity::Settings;
 
@@ -50,6 +51,11 @@ pub enum Warning {
         /// Why the application cannot use the host.
         problem: HostProblem,
     },
+    /// A custom claim never applies, because an earlier row always fits first.
+    UnreachableClaim {
+        /// The row, as it is written in the settings.
+        row: String,
+    },
     /// The application's previous secret still works.
     PreviousSecret,
     /// The application uses RADIUS, but `radius.address` is not set, so Postern does not listen for RADIUS requests. A
@@ -81,6 +87,7 @@ impl Warning {
             Self::UnsentGroup { group } => t!("application-warning-unsent-group", group = group.as_str()),
             Self::Host { host, problem } => format!("{} {}", problem.describe(host), t!("application-warning-host")),
             Self::OpenedPath { path } => t!("application-warning-opened-path", path = path),
+            Self::UnreachableClaim { row } => t!("application-warning-unreachable-claim", row = row),
             Self::NoTrustedProxy => t!("application-warning-no-trusted-proxy"),
             Self::PreviousSecret => t!("application-warning-previous-secret"),
             Self::RadiusOff => t!("application-warning-radius-off"),
@@ -121,6 +128,8 @@ impl Catalog {
         warnings.extend(has_weak_level_3.then_some(Warning::Level3WithoutGroups));
         warnings.extend((admits_domain && settings.holds_emails).then_some(Warning::DomainWithoutMail));
         warnings.extend(openid.filter(|it| it.allows_http).map(|_| Warning::AllowsHttp));
+        let unreachable = CustomClaim::unreachable(&application.claims);
+        warnings.extend(unreachable.map(|row| Warning::UnreachableClaim { row: row.to_string() }));
         warnings.extend(openid.and_then(|it| it.previous_secret).map(|_| Warning::PreviousSecret));
 
         if application.source != Source::Store {

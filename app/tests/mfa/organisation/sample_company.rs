@@ -94,7 +94,7 @@ async fn assert_log_verifies(app: &TestApp) {
 async fn assert_one_company(app: &TestApp) {
     assert_eq!(count_people(app, None).await, PEOPLE);
     assert_eq!(group_names(app).await, ["engineering", "finance", "it", "sales", "staff", "support"]);
-    assert_eq!(application_names(app).await.len(), 11);
+    assert_eq!(application_names(app).await.len(), 13);
     assert_eq!((count_tokens(app, true).await, count_tokens(app, false).await), (3, 3));
     assert_eq!(app.portal.admin.inspection().account(&ZOE).await.done().user_name, "zoe");
     assert_eq!(count_events(app, "invitation.sent").await, PEOPLE);
@@ -137,7 +137,8 @@ async fn sample_company_has_accounts_in_every_state_and_applications_of_every_le
 
     let applications = app.portal.organisation.management.applications().list().await.done();
     assert_eq!(applications.iter().map(|it| it.level).collect::<BTreeSet<_>>(), BTreeSet::from([1, 2, 3]));
-    let unused = applications.iter().filter(|it| it.last_request_at.is_none());
+    let unused =
+        applications.iter().filter(|it| it.last_request_at.is_none() && it.connection != ConnectionKind::SharedAccount);
     let unused: Vec<_> = unused.map(|it| (it.connection, it.warnings.len())).collect();
     assert_eq!(unused, [(ConnectionKind::ReverseProxy, 0), (ConnectionKind::Radius, 0)]);
     assert!(!app.portal.organisation.management.applications().get("Banking").await.done().refusals.is_empty());

@@ -7,7 +7,7 @@ use postern_core::model::{Refusal, Role};
 use postern_core::rules::SessionTimeouts;
 use postern_identity::settings::Settings;
 
-use crate::harness::accounts::{HOUR, MINUTE, email_account, with_key, with_totp};
+use crate::harness::accounts::{HOUR, MINUTE, email_account, recovery, with_key, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
 
 const DAY: Duration = Duration::from_hours(24);
@@ -104,4 +104,15 @@ async fn nobody_stays_signed_in_if_the_operator_has_turned_that_off() {
     app.advance(HOUR + MINUTE);
 
     assert!(!ada.has_valid_session().await);
+}
+
+#[tokio::test]
+async fn owner_is_told_that_a_browser_stays_after_a_sign_in_with_a_recovery_code() {
+    let app = TestApp::open().await;
+    let (_, _, codes) = with_recovery_codes(&app).await;
+    let (thief, code) = (app.visitor().await.staying(), recovery(&codes[0]));
+
+    let emails = app.notifications_sent_by(thief.sign_in_with(ADA, &code)).await;
+
+    assert!(emails.iter().any(|email| email.text.expose().contains("stays signed in until")));
 }

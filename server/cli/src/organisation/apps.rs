@@ -171,7 +171,7 @@ pub struct AppSettings {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     allowed_scopes: Vec<String>,
     /// A claim to send, to everyone or for the members of a group. For each name, the first that fits wins. Can be
-    /// repeated
+    /// repeated, and replaces all saved claims
     #[arg(long = "claim", value_name = "[GROUP:]NAME=JSON", help_heading = "OpenID Connect")]
     claims: Vec<String>,
     /// How long a refresh token stays valid after its last use. A new application has 30d

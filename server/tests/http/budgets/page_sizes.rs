@@ -12,13 +12,13 @@ use testkit::portal::TestPortal;
 
 /// Pages, and the maximum number of bytes for each.
 const BUDGET: [(&str, usize); 7] = [
-    ("/", 21_300),
+    ("/", 21_500),
     ("/totp", 23_300),
     ("/sign-in", 20_000),
     ("/quorum/split", 42_500),
     ("/vault", 29_000),
     ("/api/docs", 27_000),
-    ("/api/docs/applications", 37_500),
+    ("/api/docs/applications", 38_000),
 ];
 
 #[tokio::test]

@@ -64,7 +64,7 @@ on_each_store! {
         let app = TestApp::demo(backend).await;
         let mut browser = app.browser();
         let home = enter(&mut browser, EMPLOYEE).await;
-        assert_eq!(home.texts(".tile-name"), ["Banking", "Canteen", "Chat", "Expenses", "Payroll", "Reports", "Wiki"]);
+        assert_eq!(home.texts(".tile-name"), ["Banking", "Canteen", "Chat", "Domain registrar", "Expenses", "Office supplies", "Payroll", "Reports", "Wiki"]);
         let wiki = open_tile(&mut browser, "wiki").await;
         wiki.page(200, HELLO);
         assert_shows(&wiki, "You signed in at level 2");

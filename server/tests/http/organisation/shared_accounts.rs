@@ -6,7 +6,7 @@ use postern_core::model::Role;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
-use testkit::account::{GRACE, Owner, forms, pass_email_step_on, verify_key};
+use testkit::account::{GRACE, Owner, forms, pass_email_step_on};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::visit::assert_shows;
@@ -132,7 +132,13 @@ async fn bookmark_leads_through_the_sign_in_and_the_passkey_to_the_code() {
     let step_up = browser.get(&step_up.location().expect("a redirect")).await;
     assert!(events(&app, "application.code_shown").await.is_empty(), "level 2 got a code");
 
-    let shown = verify_key(&mut browser, &mut key, step_up).await;
+    let page = browser.follow(step_up).await;
+    assert_shows(&page, "Registrar");
+    browser.submit(&page, "/forms/step-up/cancel", &[]).await.page(200, "Your applications");
+    let page = browser.open(&url).await;
+    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
+    let shown = browser.post(&page, "/forms/step-up/security-key", &[("answer", &answer)]).await;
     assert_eq!(codes(&browser.follow(shown).await), [code_at(SECRET, app.unix_time())]);
 }
 
@@ -163,13 +169,28 @@ async fn only_the_session_that_saved_the_secret_gets_its_code_in_the_console() {
 }
 
 #[tokio::test]
+async fn secret_that_was_entered_but_never_confirmed_gives_no_code() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut thief = sign_in_admin(&app, Some(Role::Administrator)).await;
+    thief.console_passkey = None;
+    Owner::sign_up(&app, GRACE).await;
+    add_registrar(&app, None).await;
+
+    let settings = thief.open("/admin/applications/settings?id=Registrar").await;
+    let step_up = thief.submit(&settings, "/forms/admin/applications/change", &[("totp_secret", OTHER_SECRET)]).await;
+    assert_shows(&step_up, "The secret that you entered");
+
+    assert!(codes(&thief.open("/admin/applications/application?id=Registrar&tab=connection").await).is_empty());
+}
+
+#[tokio::test]
 async fn unusable_secret_is_refused_with_the_reason_and_never_shown_again() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut ada = sign_in_admin(&app, Some(Role::Administrator)).await;
 
     for (secret, reason) in [
         ("123456", "only the letters A to Z"),
-        ("GEZDGNBV", "Check that you copied all of it"),
+        ("GEZDGNBV", "16 to 205 characters"),
         (&format!("otpauth://hotp/a?secret={SECRET}&counter=1"), "HOTP"),
         (&format!("otpauth://totp/a?secret={SECRET}&encoder=steam"), "Steam"),
     ] {
@@ -206,7 +227,7 @@ async fn admin_api_takes_a_secret_but_gives_neither_it_nor_a_code() {
 }
 
 #[tokio::test]
-async fn page_that_disables_somebody_names_their_shared_accounts() {
+async fn leavers_shared_accounts_are_named_before_and_after_they_are_disabled() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut ada = sign_in_admin(&app, Some(Role::Administrator)).await;
     Owner::sign_up(&app, GRACE).await;
@@ -216,4 +237,6 @@ async fn page_that_disables_somebody_names_their_shared_accounts() {
     let page = ada.open(&person.attribute("a[href*='action=disable']", "href").expect("a link")).await;
 
     assert_shows(&page, "may know their passwords, so change those: Registrar.");
+    app.services().admin.accounts().disable(&GRACE).await.expect("disabled");
+    assert_shows(&ada.open(&format!("/admin/people/person?id={GRACE}")).await, "so change those: Registrar.");
 }

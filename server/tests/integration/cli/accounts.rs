@@ -145,7 +145,10 @@ fn exercise_commands(postern: &Postern) {
     assert_eq!(postern.json(&["why", "bob@example.org"])["reasons"][0]["until"], invited["until"]);
 
     postern.accounts(&["delete", ADA]).expect_err("confirmation needs a terminal");
-    assert_eq!(postern.json(&["delete", ADA, "--yes"]), json!({ "done": true, "applications_without_logout": [] }));
+    assert_eq!(
+        postern.json(&["delete", ADA, "--yes"]),
+        json!({ "done": true, "applications_without_logout": [], "shared_accounts": [] })
+    );
     assert_eq!(postern.json(&["list", "--status", "active"]), json!([]));
     assert_eq!(postern.json(&["list"])[0]["state"], "invited");
     let error = postern.accounts(&["show", ADA]).expect_err("already deleted");

@@ -26,7 +26,7 @@ async fn shared_account_admits_nobody_at_first_and_printing_its_secret_is_audite
         let shown = expect(&postern, "apps show Registrar", 0, &["shared account", "who nobody", "level 3"]);
 
         expect(&postern, "apps show Registrar --totp-secret", 0, &[SECRET]);
-        let log = expect(&postern, "audit list", 0, &["application.secret_shown"]);
+        let log = expect(&postern, "audit export", 0, &["application.secret_shown"]);
         assert!(![added, shown, log].concat().contains(SECRET));
 
         expect(&postern, "apps update Registrar --who everyone", 0, &["Saved."]);

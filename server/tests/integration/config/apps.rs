@@ -39,6 +39,7 @@ fn applications_are_loaded_with_defaults_or_all_keys() {
         fresh = '10m'
         who = ['ada@example.org', '@example.net', 'group:staff']
         send_groups = ['it=admin']
+        claims = ['it:ids=[1,2]', 'ids=[]']
         description = 'Source code'
         scopes = ['groups']
         allowed_scopes = ['openid', 'email', 'groups']
@@ -70,6 +71,7 @@ fn applications_are_loaded_with_defaults_or_all_keys() {
         fresh: Some(600),
         who: texts(&["ada@example.org", "@example.net", "group:staff"]),
         send_groups: texts(&["it=admin"]),
+        claims: texts(&["it:ids=[1,2]", "ids=[]"]),
         algorithm: Some("ES256".into()),
         scopes: texts(&["groups"]),
         allowed_scopes: texts(&["email", "groups"]),

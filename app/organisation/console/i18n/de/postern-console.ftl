@@ -1241,7 +1241,7 @@ console-recipe-open = { $name } öffnen
 console-app-added-proxy = { $name } wurde hinzugefügt. Die Anwendung ist geschützt, sobald Ihr Proxy die folgende Konfiguration hat.
 console-app-added-openid = { $name } wurde hinzugefügt. Tragen Sie diese Werte in der Anwendung ein.
 console-app-optional = { $label } (optional)
-console-app-name-hint = Personen sehen diesen Namen, wenn sie sich bei der Anwendung anmelden.
+console-app-name-hint = Personen sehen diesen Namen, wenn sie die Anwendung öffnen.
 console-app-description =
     .hint = Steht auf der Kachel der Anwendung, auf der Seite, auf der Personen ihre Anwendungen sehen.
 console-app-start-page = Startseite
@@ -1378,7 +1378,7 @@ console-app-cannot-open-yet = { $name } hat noch keinen Zugang.
 console-app-cannot-open = { $name } hat keinen Zugang.
 console-app-claims = Claims
 console-app-custom-claims = Eigene Claims
-    .hint = Einer pro Zeile: quota=5 für alle oder staff:quota=20 für eine Gruppe. Der Wert ist JSON. Für jeden Namen gilt die erste Zeile, die auf die Person zutrifft.
+    .hint = Einer pro Zeile: staff:quota=20 für eine Gruppe oder quota=5 für alle. Der Wert ist JSON. Für jeden Namen gilt die erste Zeile, die auf die Person zutrifft.
 console-app-delete = Anwendung löschen
     .tokens = Niemand kann sich mehr über Postern bei der Anwendung anmelden, und ihre Tokens werden ungültig. Wer schon angemeldet ist, bleibt es, bis die Anwendung die Sitzung beendet.
     .final = Regeln und Einstellungen lassen sich nicht wiederherstellen.
@@ -1421,8 +1421,7 @@ console-shared-account = Gemeinsames Konto
     .hint = Für das Konto eines Teams bei einer anderen Website. Postern zeigt dessen Einmalcodes den Personen, die Sie auswählen.
     .added = { $name } wurde hinzugefügt. Wer Zugriff hat, findet es bei seinen Anwendungen.
     .delete = Das TOTP-Geheimnis wird gelöscht, sodass niemand mehr einen Code erhält. Schalten Sie die Codes zuerst auf der Website ab, oder richten Sie sie anderswo ein.
-console-shared-account-site = Adresse der Website
-    .hint = Die Seite mit dem Code verlinkt darauf.
+    .site = Die vollständige URL der anderen Website, etwa https://example.com/login. Die Seite mit dem Code verlinkt darauf.
 console-shared-account-code = Aktueller Code
     .hint = Geben Sie ihn auf der Website ein, um die Einrichtung abzuschließen. Sie sehen ihn hier 10 Minuten lang, nachdem Sie das Geheimnis gespeichert haben.
 console-shared-account-facts = Gut zu wissen

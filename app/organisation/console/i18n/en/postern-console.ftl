@@ -1243,7 +1243,7 @@ console-recipe-open = Open { $name }
 console-app-added-proxy = { $name } was added. It is protected once your proxy has the configuration below.
 console-app-added-openid = { $name } was added. Enter these values in the application.
 console-app-optional = { $label } (optional)
-console-app-name-hint = People see this name when they sign in to the application.
+console-app-name-hint = People see this name when they open the application.
 console-app-description =
     .hint = Shown on the application’s tile, on the page where people see their applications.
 console-app-start-page = Start page
@@ -1380,7 +1380,7 @@ console-app-cannot-open-yet = { $name } cannot open it yet.
 console-app-cannot-open = { $name } cannot open it.
 console-app-claims = Claims
 console-app-custom-claims = Custom claims
-    .hint = One per line: quota=5 for everyone, or staff:quota=20 for a group. The value is JSON. For each name, a person gets the first line that fits them.
+    .hint = One per line: staff:quota=20 for a group, or quota=5 for everyone. The value is JSON. For each name, a person gets the first line that fits them.
 console-app-delete = Delete application
     .tokens = Nobody can sign in to the application through Postern any more, and its tokens stop working. People who are already signed in stay signed in until the application ends their sessions.
     .final = The application’s rules and settings are deleted, and cannot be restored.
@@ -1423,8 +1423,7 @@ console-shared-account = Shared account
     .hint = For a team’s account at another site. Postern shows its one-time codes to the people whom you choose.
     .added = { $name } was added. People with access find it among their applications.
     .delete = The TOTP secret is deleted, so nobody can get a code any more. First turn off the codes at the site, or set them up elsewhere.
-console-shared-account-site = Address of the site
-    .hint = The page with the code links to it.
+    .site = The full URL of the other site, such as https://example.com/login. The page with the code links to it.
 console-shared-account-code = Current code
     .hint = Enter it at the site to finish the set-up. You can see it here for 10 minutes after saving the secret.
 console-shared-account-facts = Good to know

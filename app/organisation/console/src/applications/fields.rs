@@ -97,8 +97,8 @@ impl<'a> Fields<'a> {
 
     /// Renders the field for the address of the site at which a shared account is.
     pub fn site(&self) -> AnyView {
-        let label = optional(&t!("console-shared-account-site"));
-        self.line("url", self.saved.url.as_deref(), label, t!("console-shared-account-site", "hint"))
+        let label = optional(&t!("console-app-start-page"));
+        self.line("url", self.saved.url.as_deref(), label, t!("console-shared-account", "site"))
     }
 
     /// Renders the field for the secret of a shared account. It is always empty, and optional once a secret is saved.
@@ -112,7 +112,7 @@ impl<'a> Fields<'a> {
             ),
         };
         let field = self.field("totp_secret");
-        view! { <TextField field label hint presence maxlength=MAX_URI_LEN mono=true autocomplete="off" /> }.into_any()
+        view! { <TextField field label hint presence maxlength=2048 kind="password" autocomplete="off" /> }.into_any()
     }
 
     pub fn hosts(&self, hint: String) -> AnyView {
@@ -216,8 +216,9 @@ impl<'a> Fields<'a> {
     pub fn claims(&self) -> AnyView {
         let field = self.field("claims");
         let value = self.saved.claims.as_deref().unwrap_or_default().join("\n");
+        let rows = u8::try_from(value.lines().count() + 2).unwrap_or(u8::MAX);
         let (label, hint) = (optional(&t!("console-app-custom-claims")), t!("console-app-custom-claims", "hint"));
-        view! { <TextArea field label value hint rows=3 maxlength=MAX_CLAIMS_CHARS mono=true /> }.into_any()
+        view! { <TextArea field label value hint rows maxlength=MAX_CLAIMS_CHARS mono=true /> }.into_any()
     }
 
     pub fn refresh_lifetime(&self) -> AnyView {

@@ -56,7 +56,7 @@ system-mfa-api = MFA-API
 system-vault = Tresor
     .text = Bewahren Sie Ihre Zwei-Faktor-Codes für andere Websites verschlüsselt an einem Ort auf, und nutzen Sie sie in jedem Browser.
 system-quorum = Quorum
-    .text = Schützen Sie ein gemeinsames Konto so, dass niemand den Anmeldecode erhält, bevor genug Personen zustimmen.
+    .text = Schützen Sie ein wichtiges Konto so, dass niemand den Anmeldecode erhält, bevor genug Personen zustimmen.
 
 ## Results
 

@@ -56,7 +56,7 @@ system-mfa-api = MFA API
 system-vault = Vault
     .text = Keep your two-factor codes for other websites in one encrypted place, and use them in any browser.
 system-quorum = Quorum
-    .text = Protect a shared account, so that nobody gets its sign-in code until enough people approve.
+    .text = Protect an important account, so that nobody gets its sign-in code until enough people approve.
 
 ## Results
 

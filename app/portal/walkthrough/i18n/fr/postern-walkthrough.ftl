@@ -56,7 +56,7 @@ system-mfa-api = API MFA
 system-vault = Coffre
     .text = Gardez vos codes à deux facteurs pour d’autres sites en un seul lieu chiffré, et utilisez-les dans tout navigateur.
 system-quorum = Quorum
-    .text = Protégez un compte partagé, afin que personne n’obtienne son code de connexion avant l’accord d’assez de personnes.
+    .text = Protégez un compte important, afin que personne n’obtienne son code de connexion avant l’accord d’assez de personnes.
 
 ## Results
 

@@ -61,5 +61,6 @@ application-warning-unknown-group = The group { $group } does not exist, so nobo
 application-warning-unsent-group = Members of the group { $group } can open the application, but the application is not told that they are in this group. If it needs to know, add "{ $group }" to send_groups.
 application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
 application-warning-opened-path = The rule for { $path } does not keep out everyone that it should. A less strict rule comes earlier in the list and matches the same requests, so Postern applies that rule instead. Put the more specific rule first.
+application-warning-unreachable-claim = The custom claim { $row } never applies, because an earlier row with this name fits first. Put the row for everyone last.
 
 app-password-application-removed = { $host } (removed)

@@ -61,5 +61,6 @@ application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’
 application-warning-unsent-group = Les membres du groupe { $group } peuvent ouvrir l’application, mais celle-ci n’est pas informée de leur appartenance à ce groupe. Si elle en a besoin, ajoutez "{ $group }" à send_groups.
 application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
 application-warning-opened-path = La règle pour { $path } n’écarte pas toutes les personnes qu’elle devrait. Une règle moins stricte, placée plus haut dans la liste, correspond aux mêmes requêtes, et Postern l’applique donc à sa place. Placez la règle la plus précise en premier.
+application-warning-unreachable-claim = L’attribut personnalisé { $row } ne s’applique jamais, car une ligne précédente de même nom l’emporte. Placez en dernier la ligne destinée à tout le monde.
 
 app-password-application-removed = { $host } (supprimée)

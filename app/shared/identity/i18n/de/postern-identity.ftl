@@ -353,7 +353,7 @@ import-not-utf-8 = Der Text ist nicht in UTF-8 codiert, sodass Zeichen verloren 
 import-open-quote = Ein Anführungszeichen wird geöffnet und nie geschlossen.
 
 totp-secret =
-    .form = Geben Sie das Geheimnis oder einen otpauth://-Link ein. Ein Geheimnis besteht nur aus den Buchstaben A bis Z und den Ziffern 2 bis 7.
+    .form = Geben Sie das Geheimnis oder einen otpauth://-Link ein. Ein Geheimnis besteht nur aus den Buchstaben A bis Z und den Ziffern 2 bis 7. Prüfen Sie, ob Sie es ganz kopiert haben.
     .length = Ein Geheimnis hat 16 bis 205 Zeichen. Prüfen Sie, ob Sie es ganz kopiert haben.
     .counter = Dieses Geheimnis erzeugt zählerbasierte Codes (HOTP). Verwenden Sie ein Geheimnis für zeitbasierte Codes.
     .type = Dieses Geheimnis erzeugt besondere Codes, zum Beispiel für Steam Guard. Verwenden Sie ein Geheimnis für gewöhnliche zeitbasierte Codes.

@@ -361,7 +361,7 @@ import-not-utf-8 = The text is not UTF-8, so some characters would be lost. Save
 import-open-quote = A quotation mark is opened and never closed.
 
 totp-secret =
-    .form = Enter the secret or an otpauth:// link. A secret contains only the letters A to Z and the digits 2 to 7.
+    .form = Enter the secret or an otpauth:// link. A secret contains only the letters A to Z and the digits 2 to 7. Check that you copied all of it.
     .length = A secret has 16 to 205 characters. Check that you copied all of it.
     .counter = This secret creates counter-based codes (HOTP). Use a secret for time-based codes.
     .type = This secret creates a special type of code, such as Steam Guard codes. Use a secret for standard time-based codes.

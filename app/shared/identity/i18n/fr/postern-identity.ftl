@@ -365,7 +365,7 @@ import-not-utf-8 = Le texte n’est pas en UTF-8, des caractères seraient donc 
 import-open-quote = Un guillemet est ouvert et jamais fermé.
 
 totp-secret =
-    .form = Saisissez le secret ou un lien otpauth://. Un secret ne contient que les lettres de A à Z et les chiffres de 2 à 7.
+    .form = Saisissez le secret ou un lien otpauth://. Un secret ne contient que les lettres de A à Z et les chiffres de 2 à 7. Vérifiez que vous l’avez copié en entier.
     .length = Un secret comporte 16 à 205 caractères. Vérifiez que vous l’avez copié en entier.
     .counter = Ce secret génère des codes basés sur un compteur (HOTP). Utilisez un secret pour des codes basés sur le temps.
     .type = Ce secret génère un type de code particulier, comme ceux de Steam Guard. Utilisez un secret pour des codes standard basés sur le temps.

@@ -313,6 +313,10 @@ impl VerificationContext for UserVerification<'_> {
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
+            // That alert would hide that a new browser has access for weeks.
+            if is_new_browser && context.session.stays {
+                effects.notify(user, context, &AccountChange::new_browser(context))?;
+            }
         } else if is_new_browser {
             effects.notify(user, context, &AccountChange::new_browser(context))?;
         } else if let Some(change) = enrolment {

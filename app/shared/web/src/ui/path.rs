@@ -129,6 +129,11 @@ impl Page {
         matches!(self, Self::FORWARD_AUTH | Self::AUTHORIZATION)
     }
 
+    /// Returns whether this page asks for a step-up as soon as it is opened, to meet an application's access rule.
+    pub fn checks_access(self) -> bool {
+        self.opens_application() || self == Self::SHARED_ACCOUNT
+    }
+
     /// Returns whether the page is part of the admin console.
     pub fn is_admin(self) -> bool {
         self.path().starts_with(Self::ADMIN.path())

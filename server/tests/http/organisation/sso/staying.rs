@@ -3,7 +3,7 @@
 use postern_applications::ApplicationFields;
 use postern_testing::Authenticator;
 use serde_json::json;
-use testkit::account::{ADA, Owner, codes_sent_to, emailed_link, is_signed_in, open_report};
+use testkit::account::{ADA, Owner, codes_sent_to, emailed_link, forms, is_signed_in, open_report};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
@@ -35,7 +35,7 @@ async fn sign_in_with_passkey(app: &TestApp, key: &mut Authenticator, stay: &str
 
 on_each_store! {
     async fn working_month_takes_one_sign_in_and_one_email_code(backend: Backend) {
-        let (app, _rules) = flow::open(backend, &[]).await;
+        let (app, _rules) = flow::open(backend, &[("POSTERN_GATE_COOKIE_DOMAINS", "example.net")]).await;
         let notes = application(&app, "Notes", 2).await;
         let owner = Owner::sign_up(&app, ADA).await;
         let codes = codes_sent_to(&app, ADA).len();
@@ -128,4 +128,17 @@ async fn session_cookie_ends_with_the_browser_unless_the_box_is_ticked() {
         let max_age = cookie.split("; ").find_map(|part| part.strip_prefix("Max-Age="));
         assert_eq!(max_age.map(|age| age.parse::<u64>().expect("seconds") / DAY), expected_days, "{cookie}");
     }
+}
+
+#[tokio::test]
+async fn box_starts_empty_and_stays_ticked_while_the_address_is_corrected() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = app.browser();
+    let is_ticked = |page: &TestResponse| page.attribute("input[name=stay][checked]", "name").is_some();
+    let page = browser.open("/sign-in").await;
+    assert!(!is_ticked(&page));
+
+    let page = browser.submit(&page, forms::SEND, &[("address", "aad@example.org"), ("stay", "yes")]).await;
+
+    assert!(is_ticked(&browser.submit(&page, forms::SWITCH_EMAIL, &[]).await));
 }

@@ -23,7 +23,8 @@ use crate::organisation::console::setup::issue_link;
 use crate::sign_in::step_up::{STALE_SECS, add_key};
 
 /// The fields whose values must never come back.
-const SECRETS: [&str; 8] = ["code", "answer", "seed", "file", "password", "secret", "old_secret", "new_secret"];
+const SECRETS: [&str; 9] =
+    ["code", "answer", "seed", "file", "password", "secret", "old_secret", "new_secret", "totp_secret"];
 
 const TOO_LONG: &str = "0123456789012345678901234567890123456789012345678901234567890123456789";
 
@@ -215,7 +216,7 @@ async fn console_forms(journey: &mut Journey) {
         with_access(&[("name", "Chat"), ("redirect_uris", REDIRECT_URI), ("kind", "public"), ("allow_http", "yes")]);
     let proxy = with_access(&[("name", "Mail"), ("hosts", "mail.example.org")]);
     let recipe = with_access(&[("name", "Cloud"), ("url", "cloud.example.org"), ("administrators", "staff")]);
-    let shared = with_access(&[("name", "Registrar"), ("url", "https://example.com"), ("totp_secret", "GEZDGNBVGY3TQOJQ")]);
+    let shared = [("name", "Registrar"), ("url", "https://example.com"), ("totp_secret", "GEZDGNBVGY3TQOJQ"), ("level", "2"), access[0]];
     let radius =
         [("name", "SSH"), ("radius_clients", "192.0.2.7"), ("allow_missing_message_authenticator", "yes"), access[0]];
     let seed = "3132333435363738393031323334353637383932";

@@ -236,9 +236,10 @@ on_each_store! {
         assert_returns_to(&page, address);
         let [cookie] = page.cookies().try_into().expect("one cookie");
         assert!(cookie.starts_with(&format!("{GATE_COOKIE}=")), "{cookie}");
-        for rule in ["; Domain=example.org;", "; Path=/;", "; HttpOnly", "; SameSite=Lax", "; Secure", "; Max-Age="] {
-            assert!(cookie.contains(rule), "{cookie}");
+        for rule in ["Domain=example.org", "Path=/", "HttpOnly", "SameSite=Lax", "Secure"] {
+            assert!(cookie.split("; ").any(|part| part == rule), "{cookie}");
         }
+        assert!(!cookie.contains("Max-Age"), "it ends with the browser: {cookie}");
         let user = navigate(&app, &browser, address).await;
         assert_allowed(&user, ADA, "1");
         for family in FAMILIES {
