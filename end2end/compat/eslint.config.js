@@ -33,5 +33,5 @@ export default [
     rules: rules(HARMLESS),
   },
   // These libraries test for the feature before they use it.
-  { files: ["public/vault/vendor/**/*.js"], rules: rules(["uint8array-base64-hex"]) },
+  { files: ["public/*/vendor/**/*.js"], rules: rules([...HARMLESS, "scheduler", "uint8array-base64-hex"]) },
 ];

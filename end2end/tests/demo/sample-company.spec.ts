@@ -1,4 +1,5 @@
 // The demo's sample company, as an employee and as its administrator.
+import { clipboard } from "../../fixtures/clipboard.ts";
 import { expect, test } from "../../fixtures/test.ts";
 
 test("employee opens three applications, steps up and finds that in the console, without scripts", async ({
@@ -42,7 +43,8 @@ test("employee opens three applications, steps up and finds that in the console,
 });
 
 test("employee copies the code of a shared account with two clicks", async ({ browser, portal }) => {
-  const page = await browser.newPage({ baseURL: portal.origin, permissions: ["clipboard-read", "clipboard-write"] });
+  const context = await browser.newContext({ baseURL: portal.origin, permissions: ["clipboard-write"] });
+  const page = await context.newPage();
   await page.goto("/");
   await page.getByRole("button", { name: "Sign in as an employee" }).click();
   await expect(page.locator("a.tile").first()).toBeVisible();
@@ -56,6 +58,6 @@ test("employee copies the code of a shared account with two clicks", async ({ br
   await expect(page.getByText("Copied")).toBeVisible();
   const shown = (await page.locator("#code").innerText()).replace(/\D/gu, "");
   expect(shown).toHaveLength(6);
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(shown);
-  await page.close();
+  expect(await clipboard(page)).toBe(shown);
+  await context.close();
 });

@@ -1,5 +1,5 @@
 // Finding a code among many: search, pins and the sort order.
-import type { Page } from "@playwright/test";
+import { clipboard } from "../../fixtures/clipboard.ts";
 import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { sampleEntries, storeVault } from "../../fixtures/vault-entries.ts";
@@ -98,13 +98,3 @@ test(
     await expect(page.getByRole("button", { name: "Undo" })).toBeVisible();
   },
 );
-
-/** Pastes into another tab, because the portal's pages may not read the clipboard. */
-async function clipboard(page: Page): Promise<string> {
-  const tab = await page.context().newPage();
-  await tab.setContent("<input>");
-  await tab.getByRole("textbox").press("ControlOrMeta+v");
-  const text = await tab.getByRole("textbox").inputValue();
-  await tab.close();
-  return text;
-}
