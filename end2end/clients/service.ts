@@ -13,7 +13,9 @@ const email = "ada@example.org";
 
 async function askUser(action: string, input: unknown) {
   console.log(JSON.stringify({ action, input }));
-  return JSON.parse((await answers.next()).value);
+  const { value } = await answers.next();
+  assert(value, "the user has left");
+  return JSON.parse(value);
 }
 
 function ok<Data>({ data, error }: { data?: Data; error?: { detail: string } }): Data {
