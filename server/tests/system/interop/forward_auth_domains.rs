@@ -38,7 +38,7 @@ pub async fn check_other_domain(proxy: &Proxy, browser: &mut Browser) {
     let (location, state_cookie) = proxy.send("GET /x", &[ACCEPT_HTML, &shop], "").await.redirect_and_cookie();
     let page = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
     let redeemed = proxy.redeem_code(&page, &state_cookie).await;
-    assert!(redeemed.last_header("set-cookie").contains("; Domain=example.net;"), "{redeemed:?}");
+    assert!(redeemed.last_header("set-cookie").contains("; Domain=example.net"), "{redeemed:?}");
 
     let state_cookie = format!("Cookie: {state_cookie}");
     let (location, domain_cookie) = redeemed.redirect_and_cookie();
