@@ -10,7 +10,6 @@ use clap::Subcommand;
 use postern_admin::checks::Finding;
 use postern_checks::FurtherCheck;
 use postern_config::Config;
-use postern_identity::Settings;
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc::Sender;
 

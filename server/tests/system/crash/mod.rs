@@ -33,7 +33,7 @@ struct Deployment {
 
 impl Deployment {
     fn open(redis: Option<RedisServer>) -> Self {
-        let url = redis.as_ref().map(RedisServer::url).unwrap_or_default();
+        let url = redis.as_ref().map_or_default(RedisServer::url);
         let mut postern =
             Process::start_behind_proxy(&[("POSTERN_REDIS_URL", &url), ("POSTERN_BACKUP_DIR", "backups")]);
         postern.wait_for_line("backup made");

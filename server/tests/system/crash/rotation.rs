@@ -66,7 +66,7 @@ impl Instances {
             ("POSTERN_MASTER_KEY", MASTER_KEY),
             ("POSTERN_SMTP_URL", &mail.url()),
             ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
-            ("POSTERN_REDIS_URL", &redis.as_ref().map(RedisServer::url).unwrap_or_default()),
+            ("POSTERN_REDIS_URL", &redis.as_ref().map_or_default(RedisServer::url)),
             ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),
         ];
         let second = redis.is_some().then(|| Process::start(&settings));
