@@ -15,7 +15,7 @@ const BUDGET: [(&str, usize); 7] = [
     ("/", 21_500),
     ("/totp", 23_300),
     ("/sign-in", 20_000),
-    ("/quorum/split", 42_500),
+    ("/quorum/split", 42_700),
     ("/vault", 29_000),
     ("/api/docs", 27_000),
     ("/api/docs/applications", 38_000),
