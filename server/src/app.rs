@@ -103,6 +103,7 @@ impl App {
         let certificate =
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.internal_hosts)?;
 
+        Box::pin(postern_cli::upgrade_at_start(config, platform.clock.now())).await?;
         let mut store = config.store().open_with_retry().await?;
         // A demo or a portal on localhost runs on any Redis. `postern doctor` still gives its advice everywhere.
         if config.is_deployment() {
@@ -112,12 +113,6 @@ impl App {
         if config.metrics_address.is_some() {
             metrics::install(platform.clock.now());
             store = store.with_metrics();
-        }
-
-        // Upgrade only the embedded store automatically. Other instances may be using a Redis store, and the operator
-        // must stop them before it is upgraded.
-        if !config.store().is_shared() {
-            Box::pin(upgrade_at_start(config, &store, platform.clock.now())).await?;
         }
 
         let due_lanes = Arc::new(DueLanes::default());
@@ -383,22 +378,6 @@ async fn set_up_tls(
     let client = Arc::new(AcmeClient { settings: settings.clone(), store, resolver: Arc::clone(&resolver) });
     tasks.add(Arc::clone(&client).run());
     TlsAcceptor::new(resolver, Some(client)).map(Some)
-}
-
-/// Upgrades the store if an earlier release of Postern wrote it. Fails without upgrading if this process is a demo and
-/// the store belongs to a real portal, or the other way round.
-async fn upgrade_at_start(config: &Config, open_store: &OpenStore, now: Timestamp) -> Result<()> {
-    let store = &*open_store.store();
-    if !postern_backup::is_outdated(store, now).await? {
-        return Ok(());
-    }
-
-    if config.is_demo() {
-        postern_backup::check_not_portal(store, now).await?;
-    } else {
-        postern_backup::check_not_demo(store, now).await?;
-    }
-    postern_cli::upgrade_store(config, open_store, now).await.map(drop)
 }
 
 /// Loads the master keys. A new key is generated only if the store is uninitialised.

@@ -29,9 +29,12 @@ impl Backup {
     ///
     /// Fails if the file is unreadable, or does not begin with the header of a backup.
     pub fn open(path: &Path) -> Result<Self, FormatError> {
-        let (_, header) = Decoder::open(path)?;
+        Ok(Self::new(path, Decoder::open(path)?.1))
+    }
+
+    pub fn new(path: &Path, header: Header) -> Self {
         let end = header.checkpoint.map(|checkpoint| Point { checkpoint, position: header.position });
-        Ok(Self { path: path.to_owned(), header, end })
+        Self { path: path.to_owned(), header, end }
     }
 
     /// Returns whether this backup may have been made from the store with the given `identity` and `history`. The

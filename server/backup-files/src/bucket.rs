@@ -78,7 +78,7 @@ impl Bucket {
 
     /// Like [`Self::copy`], for the journal files that the bucket lacks or that have grown since their last upload.
     pub(super) async fn copy_journal(&self, dir: &Path) -> Result<usize, BucketError> {
-        self.upload(files::list_files(dir, files::JOURNAL_SUFFIX)?).await
+        self.upload(files::list_journal_paths(dir)?).await
     }
 
     async fn upload(&self, paths: Vec<PathBuf>) -> Result<usize, BucketError> {

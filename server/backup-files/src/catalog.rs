@@ -13,7 +13,7 @@ use postern_core::model::Timestamp;
 
 use super::backup::Backup;
 use super::files::{is_journal, is_same_lineage, list_backups};
-use super::format::FormatError;
+use super::format::{FormatError, MAGIC, has_earlier_format};
 use super::journal::{JournalFile, JournalReader, list_journals};
 
 /// The backups and journal files in a backup directory. Their contents have not been verified.
@@ -39,7 +39,7 @@ pub struct Branch {
 }
 
 impl BackupCatalog {
-    /// Reads only the headers of the backups in `dir`.
+    /// Reads only the headers of the backups in `dir`. Backups of an earlier format are left out.
     ///
     /// # Errors
     ///
@@ -49,6 +49,7 @@ impl BackupCatalog {
         for path in list_backups(dir)? {
             match Backup::open(&path) {
                 Ok(backup) => catalog.backups.push(backup),
+                Err(_) if has_earlier_format(&path, MAGIC) => {}
                 Err(error) => catalog.unreadable.push((path, error)),
             }
         }
@@ -65,10 +66,16 @@ impl BackupCatalog {
     /// Fails if the directory cannot be read.
     pub fn read(dir: &Path, sealer: &BackupSealer) -> io::Result<Self> {
         let mut catalog = Self { journals: list_journals(dir, sealer)?, ..Self::of_backups(dir)? };
-        for backup in catalog.backups.iter_mut().filter(|backup| !backup.header.is_too_old()) {
+        for backup in catalog.backups.iter_mut().filter(|backup| !backup.header.is_opaque()) {
             backup.end = backup.end.or_else(|| Backup::read_history(&backup.path)?.0.end());
         }
         Ok(catalog)
+    }
+
+    /// Adds a backup that was left out because of its format, so that a restore can use it.
+    pub fn add(&mut self, backup: Backup) {
+        self.backups.push(backup);
+        sort_newest_first(&mut self.backups);
     }
 
     /// Returns the highest backup number in the catalog, or 0 if there is no backup.
@@ -78,17 +85,16 @@ impl BackupCatalog {
 
     /// Returns the newest backup of the store with this identity and history.
     pub fn newest_of(&self, identity: &str, history: &History) -> Option<&Backup> {
-        self.backups.iter().find(|backup| backup.fits(identity, history))
+        self.backups.iter().find(|backup| !backup.header.is_opaque() && backup.fits(identity, history))
     }
 
     /// Removes from the catalog every file that does not come from the store with this identity and history. Returns
     /// the paths of the removed files, sorted by name.
     ///
-    /// Backups that are too old to be restored are removed too, but are not returned, because it is not known which
-    /// history they belong to.
+    /// Opaque backups are removed too, but are not returned, because it is not known which history they belong to.
     pub fn retain_ancestors(&mut self, identity: &str, history: History) -> Vec<PathBuf> {
         let history = self.complete(history);
-        self.backups.retain(|backup| !backup.header.is_too_old());
+        self.backups.retain(|backup| !backup.header.is_opaque());
 
         let backups = self.backups.extract_if(.., |backup| !backup.fits(identity, &history)).map(|file| file.path);
         let journals = self.journals.extract_if(.., |journal| !journal.fits(&history)).map(|file| file.path);

@@ -25,7 +25,7 @@ use super::files::{
     number_in_name,
 };
 use super::health::BackupHealth;
-use super::journal::{JournalCoverage, move_aside};
+use super::journal::{HistoryCommits, JournalCoverage, move_aside};
 use super::loss::{DataLoss, LossDetector};
 use super::replay::{Replay, ReplayError};
 
@@ -234,7 +234,8 @@ impl BackupDirectory {
 
         let verdict = spawn_blocking(move || {
             let verify_hash = &|hash: &[u8; 32], sealed: &[u8]| sealer.is_authentic(hash, sealed);
-            Replay { catalog: &catalog, history: &history, backup: &backup, verify_hash }.verify(written)
+            let commits = &HistoryCommits { catalog: &catalog, history: &history, verify_hash };
+            Replay { backup: &backup, commits }.verify(written)
         });
         let error = verdict.await.ok()?.err()?;
 

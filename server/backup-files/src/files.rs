@@ -21,7 +21,7 @@ use super::format::{Decoder, FormatError, Header};
 pub(super) const PREFIX: &str = "postern-";
 const BACKUP_SUFFIX: &str = ".backup";
 pub(super) const PARTIAL_SUFFIX: &str = ".backup.part";
-pub(super) const JOURNAL_SUFFIX: &str = ".journal";
+const JOURNAL_SUFFIX: &str = ".journal";
 
 /// Age after which an unfinished backup file is deleted.
 const PARTIAL_FILE_TTL: Duration = Duration::from_hours(24);
@@ -156,20 +156,19 @@ fn tagged_name(now: Timestamp, id: u128) -> String {
     format!("{PREFIX}{seconds}.{:03}Z-{:08x}", now.as_millis().rem_euclid(1_000), id >> 96)
 }
 
-/// Returns whether the tag in a backup's file name (see `tagged_name`) matches a checkpoint in `history`. Up to Postern
-/// 0.4.0 the tag was random, so older names do not match.
+/// Returns whether the tag in a backup's file name (see `tagged_name`) matches a checkpoint in `history`.
 pub(super) fn is_named_after(name: &str, history: &History) -> bool {
     let tag = name.split_once("Z-").and_then(|(_, rest)| u128::from_str_radix(rest.get(..8)?, 16).ok());
     history.checkpoints.iter().any(|checkpoint| tag == Some(checkpoint.id >> 96))
 }
 
 /// Returns the number of the first commit, if this is the name of a journal file.
-pub(super) fn first_commit_in_name(name: &str) -> Option<u64> {
+pub fn first_commit_in_name(name: &str) -> Option<u64> {
     u64::from_str_radix(name.strip_suffix(JOURNAL_SUFFIX)?.rsplit_once('-')?.1, 16).ok()
 }
 
 /// Returns the backup number in a file name, such as 12 for a name that ends in `-n12.backup`.
-pub(super) fn number_in_name(name: &str) -> Option<u64> {
+pub fn number_in_name(name: &str) -> Option<u64> {
     name.strip_prefix(PREFIX)?.split(['-', '.']).find_map(|part| part.strip_prefix('n')?.parse().ok())
 }
 
@@ -282,7 +281,16 @@ pub const fn is_same_lineage(commit: u64, other: u64) -> bool {
     commit.abs_diff(other) < MAX_COMMIT_DISTANCE
 }
 
-pub(super) fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
+/// Returns the journal files in a directory, sorted by name, whatever their format.
+///
+/// # Errors
+///
+/// Fails if the directory cannot be read.
+pub fn list_journal_paths(dir: &Path) -> io::Result<Vec<PathBuf>> {
+    list_files(dir, JOURNAL_SUFFIX)
+}
+
+fn list_files(dir: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     for entry in std::fs::read_dir(dir)? {
         let name = entry?.file_name();

@@ -12,13 +12,13 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _};
 use std::path::Path;
 
-use postern_backup::OLDEST_STORE_VERSION;
+use postern_backup::STORE_VERSION;
 use postern_core::model::{Rfc3339, Timestamp};
 use postern_core::port::StoredValue;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-const MAGIC: &[u8] = b"postern backup 2\n";
+pub(super) const MAGIC: &[u8] = b"postern backup 2\n";
 
 const MAX_HEADER_BYTES: u64 = 4_096;
 
@@ -43,8 +43,8 @@ pub struct Header {
     /// Whether the backup was created by `postern backup --move`.
     pub is_move: bool,
     /// The backup's sequence number, which orders the backups of a history, even on Redis and across restores. It is
-    /// higher than the number of the store's previous backup, and than any number at the destination. A backup that is
-    /// too old to be restored may have no number, which is read as 0.
+    /// higher than the number of the store's previous backup, and than any number at the destination. A missing number
+    /// is read as 0.
     #[serde(default)]
     pub number: u64,
     /// The store's settled time when the backup was made. Settled time normally equals the system clock, but if the
@@ -59,10 +59,11 @@ pub struct Header {
 }
 
 impl Header {
-    /// Returns whether the backup's store version is too old for this release to migrate. Such a backup cannot be
-    /// restored, and retention does not delete it.
-    pub const fn is_too_old(&self) -> bool {
-        self.store_version < OLDEST_STORE_VERSION
+    /// Returns whether it is unknown which history the backup belongs to: the header names no checkpoint, and the values
+    /// have another store version, so they are not searched for one. Such a backup is neither pruned nor compared with
+    /// the store.
+    pub(crate) const fn is_opaque(&self) -> bool {
+        self.checkpoint.is_none() && self.store_version != STORE_VERSION
     }
 
     /// Returns the later of `created_at` and `settled_at`. If they differ, it is not known which is right, but the
@@ -104,9 +105,17 @@ pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
 }
 
 /// Adds a length prefix. A chunk is far smaller than 4 GiB, because a scan returns values in pages.
-pub(super) fn frame(bytes: &[u8]) -> Vec<u8> {
+pub fn frame(bytes: &[u8]) -> Vec<u8> {
     let length = u32::try_from(bytes.len()).unwrap_or(u32::MAX);
     [&length.to_be_bytes()[..], bytes].concat()
+}
+
+/// Returns whether a file begins with a line like `magic`, but with a lower version number.
+pub(super) fn has_earlier_format(path: &Path, magic: &[u8]) -> bool {
+    let mut line = vec![0; magic.len()];
+    let is_read = File::open(path).and_then(|mut file| file.read_exact(&mut line)).is_ok();
+    let ([name @ .., version, b'\n'], [own_name @ .., own_version, _]) = (&line[..], magic) else { return false };
+    is_read && name == own_name && (b'1'..*own_version).contains(version)
 }
 
 /// Error returned when a backup or journal file cannot be decoded.
@@ -197,7 +206,11 @@ impl<R: BufRead> Decoder<R> {
 }
 
 /// Reads a length-prefixed frame. Does not preallocate, because the length is untrusted.
-pub(super) fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
+///
+/// # Errors
+///
+/// Fails if the input is unreadable, or ends inside the frame.
+pub fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
     let mut length = [0; 4];
     input.read_exact(&mut length)?;
     let length = u64::from(u32::from_be_bytes(length));
@@ -219,7 +232,7 @@ mod tests {
             let created_at = Timestamp::from_secs(days * 86_400);
             Self {
                 version: "1".to_owned(),
-                store_version: OLDEST_STORE_VERSION,
+                store_version: STORE_VERSION,
                 created: created_at.rfc3339(),
                 created_at,
                 identity: "ab".to_owned(),

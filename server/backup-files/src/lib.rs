@@ -3,6 +3,9 @@
 //!
 //! A journal records what changes in either store between backups, for point-in-time recovery.
 //!
+//! Files of an earlier format are left alone: they are neither read nor pruned. `postern-upgrade` reads them for a
+//! restore.
+//!
 //! Every function that uses the store fails if the store is unavailable. The `# Errors` sections do not repeat this.
 //!
 //! This crate may depend on the configuration, the stores, and `postern-backup`, which decides what a backup contains.
@@ -33,10 +36,14 @@ pub use bucket::{Bucket, BucketError, Listing};
 pub use catalog::{BackupCatalog, Branch, highest_number};
 pub use directory::{BackupDirectory, find_later_changes};
 pub use export::{BackupSource, Contents, Export, write_backup};
-pub use files::{BackupFile, is_journal, is_same_lineage, list_backups, parent_dir};
-pub use format::{Decoder, Encoder, FormatError, Header};
+pub use files::{
+    BackupFile, first_commit_in_name, is_journal, is_same_lineage, list_backups, list_journal_paths, number_in_name,
+    parent_dir,
+};
+pub use format::{Decoder, Encoder, FormatError, Header, frame, read_frame};
 pub use health::{BackupFailures, BackupHealth};
+pub use journal::{Commits, Entry, HistoryCommits, VerifyHash};
 pub use loss::DataLoss;
 pub use offline::write_offline_backup;
-pub use replay::{Replay, ReplayError, ReplayOutcome, VerifyHash};
+pub use replay::{Replay, ReplayError, ReplayOutcome};
 pub use schedule::BackupSchedule;

@@ -107,7 +107,7 @@ impl LossDetector<'_> {
     }
 
     async fn compare_backup(&mut self, path: &Path) -> io::Result<Option<(Divergence, Timestamp)>> {
-        let Ok(backup) = Backup::open(path) else { return Ok(None) };
+        let Some(backup) = Backup::open(path).ok().filter(|backup| !backup.header.is_opaque()) else { return Ok(None) };
         let path = path.to_owned();
         let Some((history, at)) = spawn_blocking(move || Backup::read_history(&path)).await? else { return Ok(None) };
         let Some(mut divergence) = self.divergence_of(&history) else { return Ok(None) };

@@ -123,7 +123,8 @@ impl Collector {
 
     fn read_backup(&mut self, path: &Path) -> Result<(), FormatError> {
         let backup = Backup::open(path)?;
-        if backup.end.is_some_and(|end| self.covered.iter().any(|history| history.contains(end))) {
+        let is_covered = backup.end.is_some_and(|end| self.covered.iter().any(|history| history.contains(end)));
+        if is_covered || backup.header.is_opaque() {
             return Ok(());
         }
 

@@ -32,7 +32,7 @@ pub async fn write_offline_backup<'a>(
 
     let mut backup = begin.await.map_err(io::Error::other)?;
     let (mut encoder, header) = Encoder::begin(&Header {
-        version: backup.release().to_owned(),
+        version: backup.release.to_owned(),
         store_version: backup.store_version,
         created: now.rfc3339(),
         created_at: now,

@@ -1,26 +1,17 @@
 //! Replays the journal over a backup.
 
-use std::collections::BTreeMap;
-
-use postern_backup::{History, ValueKind, Values, is_unique_key};
+use postern_backup::{ValueKind, Values, is_unique_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, LoadedRecord, LogEntry, Revision, StoreError};
 use postern_store::Change;
 
-use super::catalog::BackupCatalog;
 use super::format::{FormatError, Header};
-use super::journal::{Entry, JournalReader, journals_after};
+use super::journal::Commits;
 
-/// A function that receives a computed hash and the encrypted hash from a file, and returns whether they match.
-pub type VerifyHash<'a> = &'a dyn Fn(&[u8; 32], &[u8]) -> bool;
-
-/// The inputs for replaying the journal on top of `backup`. If the directory has journal files from several histories,
-/// only the commits in `history` are replayed.
+/// The inputs for replaying the journal on top of `backup`.
 pub struct Replay<'a> {
-    pub catalog: &'a BackupCatalog,
-    pub history: &'a History,
     pub backup: &'a Header,
-    pub verify_hash: VerifyHash<'a>,
+    pub commits: &'a dyn Commits,
 }
 
 /// How far a replay has come.
@@ -69,7 +60,7 @@ impl Replay<'_> {
 
         let mut as_of = unless_future(self.backup.created_at).max(self.backup.settled_at.and_then(unless_future));
         let mut position = self.backup.position;
-        let result = self.for_each_commit(last, |entry| {
+        let result = self.commits.for_each(self.backup, last, &mut |entry| {
             as_of = as_of.max(unless_future(entry.at));
             position = Some(entry.number);
             entry.changes.into_iter().try_for_each(|change| apply_change(values, change, as_of.unwrap_or(now)))
@@ -87,7 +78,7 @@ impl Replay<'_> {
     /// Checks the journal by reading it as a restore would. If `written` is given, the journal must reach that commit.
     pub(super) fn verify(&self, written: Option<u64>) -> Result<(), ReplayError> {
         let mut position = self.backup.position;
-        self.for_each_commit(None, |entry| {
+        self.commits.for_each(self.backup, None, &mut |entry| {
             position = Some(entry.number);
             Ok(())
         })?;
@@ -103,7 +94,7 @@ impl Replay<'_> {
         let mut closest = (self.backup.latest_time(), self.backup.position?);
         let mut is_followed = false;
         // Ignore errors here. If one occurs before the chosen commit, the replay itself will report it.
-        let _ = self.for_each_commit(None, |entry| {
+        let _ = self.commits.for_each(self.backup, None, &mut |entry| {
             is_followed = !(closest.0..=until).contains(&entry.at);
             if !is_followed {
                 closest = (entry.at, entry.number);
@@ -111,53 +102,6 @@ impl Replay<'_> {
             Ok(())
         });
         (is_followed || closest.0 == until).then_some(closest.1)
-    }
-
-    /// Calls `visit` for each commit after the backup, in order, up to the commit `last`. Returns the length in bytes
-    /// of an incomplete write at the end of the journal, or 0.
-    fn for_each_commit(
-        &self,
-        last: Option<u64>,
-        mut visit: impl FnMut(Entry) -> Result<(), StoreError>,
-    ) -> Result<u64, ReplayError> {
-        let Some(start) = self.backup.position.filter(|start| last != Some(*start)) else { return Ok(0) };
-        let mut position = start;
-        let mut time = self.backup.created_at;
-        let mut torn_bytes = 0;
-        // Each instance on Redis copies all commits, so files can overlap. A commit that was already replayed is
-        // recognised by its time.
-        let mut replayed = BTreeMap::new();
-
-        for file in journals_after(&self.catalog.journals, self.backup) {
-            replayed = replayed.split_off(&file.first);
-            let file_error = |error| ReplayError::File(file.path.display().to_string(), error);
-            let mut reader = JournalReader::open(&file.path).map_err(file_error)?;
-            let is_ancestor = file.fits(self.history);
-
-            while let Some(entry) = reader.next(self.verify_hash).map_err(file_error)? {
-                // Stop reading where the file leaves the chosen history, which can happen in the middle of a file.
-                if !is_ancestor && !self.history.descends_from(&reader.history) {
-                    break;
-                }
-                match entry.number {
-                    number if number <= start || replayed.get(&number) == Some(&entry.at) => continue,
-                    number if number <= position => return Err(ReplayError::Fork(entry.at)),
-                    number if number > position + 1 => return Err(ReplayError::Gap(time, entry.at)),
-                    number => position = number,
-                }
-
-                time = entry.at;
-                replayed.insert(position, time);
-                visit(entry)?;
-                if last == Some(position) {
-                    return Ok(0);
-                }
-            }
-            if is_ancestor {
-                torn_bytes = reader.torn_bytes;
-            }
-        }
-        Ok(torn_bytes)
     }
 }
 
@@ -186,13 +130,15 @@ fn apply_change(values: &Values, change: Change, at: Timestamp) -> Result<(), St
 mod tests {
     use std::path::Path;
 
-    use postern_backup::Scratch;
+    use postern_backup::{History, Scratch};
     use postern_core::port::Key;
     use redb::backends::InMemoryBackend;
 
     use super::*;
+    use crate::catalog::BackupCatalog;
     use crate::format::{encode, frame};
     use crate::journal::tests::sealer;
+    use crate::journal::{Entry, HistoryCommits};
 
     fn day(number: i64) -> Timestamp {
         Timestamp::from_secs(number * 86_400)
@@ -217,8 +163,8 @@ mod tests {
     /// reached.
     fn replay(dir: &Path, backup: &Header, until: Option<i64>) -> Result<(u64, Timestamp), ReplayError> {
         let catalog = &BackupCatalog::read(dir, &sealer()).expect("a directory");
-        let replay = Replay { catalog, history: &History::default(), backup, verify_hash: &|_, _| true };
-        let outcome = replay.apply(&values(), until.map(day), day(100))?;
+        let commits = &HistoryCommits { catalog, history: &History::default(), verify_hash: &|_, _| true };
+        let outcome = Replay { backup, commits }.apply(&values(), until.map(day), day(100))?;
         outcome.error.map_or(Ok((outcome.position.expect("a journal"), outcome.as_of)), Err)
     }
 
@@ -287,13 +233,9 @@ mod tests {
         }
 
         let backup = &Header::sample(1, None, 0);
-        let replay = Replay {
-            catalog: &BackupCatalog::default(),
-            history: &History::default(),
-            backup,
-            verify_hash: &|_, _| true,
-        };
-        replay.apply(&values, None, day(0)).expect("a database");
+        let catalog = &BackupCatalog::default();
+        let commits = &HistoryCommits { catalog, history: &History::default(), verify_hash: &|_, _| true };
+        Replay { backup, commits }.apply(&values, None, day(0)).expect("a database");
 
         let keys: Vec<_> = values.select(|_| true).flatten().map(|value| value.key).collect();
         assert_eq!(keys, [Key::new("ada", "account-of-address")]);

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-use postern_backup::{MIGRATIONS, version_key};
+use postern_backup::{STORE_VERSION, version_key};
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use testkit::commands::Postern;
@@ -51,8 +51,8 @@ async fn measure_commands(postern: &Postern, accounts: usize) {
     assert!(restore.output.contains(&format!("Accounts taken from the backup: {accounts}.")), "{}", restore.output);
     print_row(postern, accounts, "restore", &restore, &file);
 
-    let oldest_version = MIGRATIONS[0].from.to_string().into_bytes();
-    postern.process.store().await.put(version_key(), oldest_version, None, SystemClock.now()).await.expect("a store");
+    let previous_version = (STORE_VERSION - 1).to_string().into_bytes();
+    postern.process.store().await.put(version_key(), previous_version, None, SystemClock.now()).await.expect("a store");
     let upgrade = run(postern, &["upgrade", "--json"]).await;
     let report: serde_json::Value = serde_json::from_str(&upgrade.output).expect("JSON");
     let backup = Path::new(report["backup"].as_str().expect("the backup before the upgrade"));

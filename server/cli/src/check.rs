@@ -1,9 +1,7 @@
 //! Probes of the store and the mail server. They change nothing, and can run beside a running portal.
 
-use std::sync::Arc;
-
 use anyhow::{Context as _, Result, anyhow, bail};
-use postern_backup::{MIGRATIONS, OpenError, StoreState, Upgrade};
+use postern_backup::{OpenError, StoreState};
 use postern_config::HAS_ORGANISATION;
 use postern_config::{Config, Mail};
 use postern_core::port::{Clock as _, StoreError};
@@ -48,18 +46,11 @@ pub async fn probe_store(config: &Config) -> Result<String> {
 
     let now = SystemClock.now();
     postern_backup::check_build(store, HAS_ORGANISATION, now).await?;
-    if config.is_demo() {
-        postern_backup::check_not_portal(store, now).await?;
-    } else {
-        postern_backup::check_not_demo(store, now).await?;
-    }
-    if is_embedded {
-        let entropy = Arc::new(SystemEntropy);
-        if Upgrade::find(store, MIGRATIONS, &master_keys, expected.as_deref(), entropy, now).await?.is_some() {
-            check_not_behind(config, store, &master_keys).await?;
-            check_upgrade_folders(config)?;
-            return Ok("the master key opens the embedded store, and the next start upgrades it".to_owned());
-        }
+    upgrade::check_owner(config, store, now).await?;
+    if is_embedded && upgrade::find(config, &open_store, now).await?.is_some() {
+        check_not_behind(config, store, &master_keys).await?;
+        check_upgrade_folders(config)?;
+        return Ok("the master key opens the embedded store, and the next start upgrades it".to_owned());
     }
 
     let state = postern_backup::check(store, &master_keys, expected.as_deref(), HAS_ORGANISATION, now).await?;

@@ -5,13 +5,19 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, ensure};
-use postern_backup::{MIGRATIONS, OpenError, STORE_VERSION, Upgrade, check_build};
+use postern_backup::{
+    BackupSealer, OpenError, STORE_VERSION, check_build, check_layout, check_not_demo, check_not_portal,
+};
 use postern_backup_files::write_offline_backup;
 use postern_config::{Config, HAS_ORGANISATION};
 use postern_core::model::Timestamp;
-use postern_core::port::Clock as _;
+use postern_core::port::{Clock as _, Store};
+use postern_core::rules::AllowListEntry;
+use postern_core::seal::MasterBytes;
+use postern_identity::people::tables::rebuild_marker;
 use postern_platform::{SystemClock, SystemEntropy};
-use postern_store::OpenStore;
+use postern_store::{OpenStore, StoreConfig, check_no_instances};
+use postern_upgrade::{Context, FirstFile, Upgrade, files};
 use serde_json::json;
 
 use crate::loss::check_not_behind;
@@ -33,7 +39,7 @@ const NOT_UPLOADED: &str = "the store was not upgraded, because its backup canno
     --no-upload to keep the backup on this machine only";
 
 /// A finished upgrade.
-pub struct UpgradeReport {
+struct UpgradeReport {
     /// The backup that was made first. `None` if an earlier, interrupted upgrade had already made it.
     backup: Option<PathBuf>,
     /// The folder in the bucket to which the backup was uploaded before the migration.
@@ -44,17 +50,10 @@ pub struct UpgradeReport {
 /// the migration begins only when the backup is in that bucket.
 pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, prints_json: bool) -> Result<()> {
     ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
-    let store = config.store().open().await?;
-    if config.is_deployment() {
-        store.check_replica_setting().await?;
-    }
-
     let spinner = progress::spinner("Upgrading");
-    let report = back_up_and_migrate(config, &store, uploads, SystemClock.now()).await?;
-    if report.is_some() {
-        let rebuilt = rebuild_indexes(portal, config, &store).await;
-        rebuilt.context("the store was upgraded, but its indexes were not rebuilt; starting the portal does that")?;
-    }
+    let report = upgrade_any_layout(config, Trigger::Command { uploads }, SystemClock.now()).await?;
+    let rebuilt = rebuild_indexes(portal, config).await;
+    rebuilt.context("the store was upgraded, but its indexes were not rebuilt; starting the portal does that")?;
     drop(spinner);
 
     let is_upgraded = report.is_some();
@@ -79,26 +78,37 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, pri
     Ok(())
 }
 
-/// Rebuilds the store's indexes. The portal would do this when it starts, but commands that run before then need the
-/// indexes too.
-async fn rebuild_indexes(portal: &dyn Portal, config: &Config, store: &OpenStore) -> Result<()> {
+/// Rebuilds the store's indexes if this run or an interrupted one has asked for that. The portal would do it when it
+/// starts, but commands that run before then need the indexes too.
+async fn rebuild_indexes(portal: &dyn Portal, config: &Config) -> Result<()> {
+    let store = config.store().open().await?;
+    if store.store().load(&rebuild_marker(), SystemClock.now()).await?.is_none() {
+        return Ok(());
+    }
+
     let keys = config.existing_master_keys()?;
-    let services = portal.open_on_store(config, store, &keys).await?;
+    let services = portal.open_on_store(config, &store, &keys).await?;
     Ok(services.maintenance.rebuild_if_needed().await?)
 }
 
-/// Upgrades the store when the portal starts, or finishes an interrupted upgrade. Returns `None` if it needs neither.
-/// The backup is uploaded in the background, because a start never waits for the bucket.
+/// Upgrades the embedded store when the portal starts, or finishes an interrupted upgrade. Returns whether it needed
+/// either. Redis is left alone, because the operator must first stop the other instances. The backup is uploaded in the
+/// background, because a start never waits for the bucket.
 ///
 /// # Errors
 ///
-/// Fails if an instance is running, the store cannot be opened or written, or the backup cannot be made.
-pub async fn upgrade_store(config: &Config, open_store: &OpenStore, now: Timestamp) -> Result<Option<UpgradeReport>> {
-    let report = back_up_and_migrate(config, open_store, false, now).await?;
-    if report.is_some() {
+/// Fails if the store cannot be opened or written, or the backup cannot be made. Also fails if this process is a demo and
+/// the store belongs to a real portal, or the other way round.
+pub async fn upgrade_at_start(config: &Config, now: Timestamp) -> Result<bool> {
+    if config.store().is_shared() || !config.store().exists() {
+        return Ok(false);
+    }
+
+    let is_upgraded = upgrade_any_layout(config, Trigger::Start, now).await?.is_some();
+    if is_upgraded {
         tokio::spawn(upload_and_log(config.clone()));
     }
-    Ok(report)
+    Ok(is_upgraded)
 }
 
 async fn upload_and_log(config: Config) {
@@ -112,45 +122,101 @@ async fn upload_and_log(config: Config) {
     }
 }
 
+/// Returns what the steps of an upgrade or a restore need.
+pub(crate) fn context(config: &Config, keys: &[MasterBytes], now: Timestamp) -> Result<Context> {
+    let own_domains = config.settings.own_domains().filter_map(|entry| match entry {
+        AllowListEntry::Domain(domain) => Some(domain.clone()),
+        AllowListEntry::Address(_) => None,
+    });
+    Context::new(keys, Arc::new(SystemEntropy), now, own_domains.collect())
+        .map_err(|_| config.missing_master_key_error().into())
+}
+
+/// Returns the upgrade that the store needs, if any. Writes nothing.
+pub(crate) async fn find(config: &Config, store: &OpenStore, now: Timestamp) -> Result<Option<Upgrade>> {
+    let readable = postern_upgrade::readable(store).await?;
+    check_build(&*readable, HAS_ORGANISATION, now).await?;
+    match check_layout(&*readable, now).await {
+        Err(OpenError::NeedsUpgrade) => {}
+        result => return Ok(result.map(|()| None)?),
+    }
+
+    let context = context(config, &config.existing_master_keys()?, now)?;
+    let expected = postern_store::read_marker(&config.data_dir)?;
+    Ok(Upgrade::find(store, context, expected.as_deref(), HAS_ORGANISATION).await?)
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Trigger {
+    Start,
+    Command { uploads: bool },
+}
+
+async fn upgrade_any_layout(config: &Config, trigger: Trigger, now: Timestamp) -> Result<Option<UpgradeReport>> {
+    let error = match config.store().open_for_upgrade().await {
+        Ok(store) => return back_up_and_migrate(config, &store, trigger, now).await,
+        Err(error) => error,
+    };
+    let Some(file) = error.needs_upgrade().then(|| FirstFile::open(&config.data_dir)).flatten() else {
+        return Err(error.into());
+    };
+
+    let data_dir = file.clear_copy().context("the store was not upgraded, because it cannot be copied")?;
+    let copy = StoreConfig { data_dir, ..config.store() }.open().await?;
+    file.copy_to(&*copy.store(), now).await?;
+    let report = back_up_and_migrate(config, &copy, trigger, now).await?;
+    drop(copy);
+    if report.is_some() {
+        file.replace(&backup_dir(config)).context("the store was not upgraded, because its file cannot be replaced")?;
+    }
+    Ok(report)
+}
+
 async fn back_up_and_migrate(
     config: &Config,
-    open_store: &OpenStore,
-    uploads: bool,
+    store: &OpenStore,
+    trigger: Trigger,
     now: Timestamp,
 ) -> Result<Option<UpgradeReport>> {
-    let store = &*open_store.store();
-    check_build(store, HAS_ORGANISATION, now).await?;
-    let keys = config.existing_master_keys()?;
-    let expected = postern_store::read_marker(&config.data_dir)?;
-    let found = match Upgrade::find(store, MIGRATIONS, &keys, expected.as_deref(), Arc::new(SystemEntropy), now).await {
-        Err(OpenError::NoMasterKey) => return Err(config.missing_master_key_error().into()),
-        found => found?,
-    };
-    let Some(mut upgrade) = found else { return Ok(None) };
+    if trigger == Trigger::Start && !postern_upgrade::is_outdated(&*store.store(), now).await? {
+        return Ok(None);
+    }
+    if config.is_deployment() {
+        store.check_replica_setting().await?;
+    }
+    let Some(upgrade) = find(config, store, now).await? else { return Ok(None) };
+    if trigger == Trigger::Start {
+        check_owner(config, upgrade.source(), now).await?;
+    }
 
-    postern_store::check_no_instances(store).await?;
-    check_not_behind(config, store, &keys).await?;
+    check_no_instances(upgrade.source()).await?;
     let scratch = scratch::create(config, 0)?;
-    tracing::info!(from = upgrade.next_migration().from, to = STORE_VERSION, "upgrading the store");
+    tracing::info!(from = upgrade.version(), to = STORE_VERSION, "upgrading the store");
 
     let (mut backup, mut upload) = (None, None);
     if !upgrade.has_begun() {
+        let keys = config.existing_master_keys()?;
+        check_not_behind(config, upgrade.source(), &keys).await?;
+
         let dir = backup_dir(config);
-        let path = write_offline_backup(upgrade.backup(), &dir, now).await.with_context(|| {
+        let sealer = BackupSealer::new(&keys, Arc::new(SystemEntropy)).ok_or(OpenError::NoMasterKey)?;
+        let path = write_offline_backup(upgrade.backup(sealer.clone()), &dir, now).await.with_context(|| {
             format!("the store was not upgraded, because it cannot be backed up to {}", dir.display())
         })?;
+        files::rewrite_for_old_release(&path, &sealer)?;
         tracing::info!(path = %path.display(), "the store was backed up for its upgrade");
-        if uploads {
+        if trigger == (Trigger::Command { uploads: true }) {
             upload = safety_copy::upload(config, BEFORE_UPGRADE).await.context(NOT_UPLOADED)?;
         }
         backup = Some(path);
     }
 
-    upgrade.begin().await?;
-    // Check again, because an instance may have started during the backup.
-    postern_store::check_no_instances(store).await.context("the upgrade is unfinished")?;
-    upgrade.finish(&scratch).await.context("the upgrade is unfinished")?;
-
+    upgrade.run(&scratch, progress::follow).await?;
     tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");
     Ok(Some(UpgradeReport { backup, upload }))
+}
+
+/// Fails if this process is a demo and the store belongs to a real portal, or the other way round.
+pub(crate) async fn check_owner(config: &Config, store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
+    if config.is_demo() { check_not_portal(store, now).await } else { check_not_demo(store, now).await }
 }

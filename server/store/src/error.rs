@@ -11,6 +11,9 @@ pub(super) type Result<T, E = StoreError> = std::result::Result<T, E>;
 
 pub(super) const IN_USE: &str = "another process has it open. Stop that process first";
 
+pub(super) const NEEDS_UPGRADE: &str =
+    "is from an earlier version of Postern: stop all instances, and run `postern upgrade`";
+
 /// Error returned when a store cannot be opened. Never contains a password.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
@@ -20,6 +23,11 @@ impl OpenError {
     /// Returns whether another process has the embedded store open.
     pub fn is_in_use(&self) -> bool {
         self.0.ends_with(IN_USE)
+    }
+
+    /// Returns whether the store has a layout that only an upgrade can read.
+    pub fn needs_upgrade(&self) -> bool {
+        self.0.ends_with(NEEDS_UPGRADE)
     }
 }
 

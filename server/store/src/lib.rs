@@ -21,6 +21,6 @@ pub use self::instances::{InstanceLease, check_no_instances};
 pub use self::marker::{marker_path, read_marker, write_marker};
 pub use self::open_store::{OpenStore, StoreConfig};
 pub use self::redis::{
-    JournalFeed, JournalPage, JournaledCommit, Poll, Reads, RedisSessionRecords, RedisSettings, RedisStore, Rollback,
-    without_tls,
+    JournalFeed, JournalPage, JournaledCommit, Poll, RawRedis, RawScan, Reads, RedisSessionRecords, RedisSettings,
+    RedisStore, Rollback, without_tls,
 };

@@ -13,7 +13,7 @@ use postern_core::port::{Clock, IndexRange, Key, SessionRecords, Store, StoreErr
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
 use super::marker::marker_path;
-use super::redis::{JournalFeed, Poll, RedisSessionRecords, RedisSettings, RedisStore, Rollback};
+use super::redis::{JournalFeed, Poll, RawRedis, RedisSessionRecords, RedisSettings, RedisStore, Rollback};
 use super::timed::{TimedSessionRecords, TimedStore};
 
 /// How often the embedded store removes expired rows and flushes deferred writes.
@@ -60,9 +60,18 @@ impl<'a> StoreConfig<'a> {
     ///
     /// Fails if the file is locked or damaged, or Redis is unreachable or unsuitable.
     pub fn open(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
-        Box::pin(
-            async move { self.open_with(RedisSettings { start_wait: Duration::ZERO, ..self.redis.clone() }).await },
-        )
+        Box::pin(async move {
+            let store = self.open_for_upgrade().await?;
+            if let Adapter::Redis(redis) = &store.adapter {
+                redis.check_key_names().await?;
+            }
+            Ok(store)
+        })
+    }
+
+    /// Like [`open`](Self::open), but accepts a Redis whose keys have other names. Such a store looks empty.
+    pub fn open_for_upgrade(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
+        Box::pin(self.open_with(RedisSettings { start_wait: Duration::ZERO, ..self.redis.clone() }))
     }
 
     /// Opens the configured store for serving: waits up to `redis.start_wait` for Redis, and checks its setup.
@@ -74,6 +83,7 @@ impl<'a> StoreConfig<'a> {
         Box::pin(async move {
             let store = self.open_with(self.redis.clone()).await?;
             if let Adapter::Redis(redis) = &store.adapter {
+                redis.check_key_names().await?;
                 redis.check_setup().await?;
             }
             Ok(store)
@@ -86,7 +96,6 @@ impl<'a> StoreConfig<'a> {
             return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
         };
         let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
-        redis.check_key_names().await?;
         redis.primaries.load_replicas().await?;
         Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
     }
@@ -134,6 +143,12 @@ impl OpenStore {
 
     pub fn store(&self) -> Arc<dyn Store> {
         Arc::clone(&self.store)
+    }
+
+    /// Returns plain access to Redis, or `None` for the embedded store.
+    pub fn raw_redis(&self) -> Option<RawRedis> {
+        let Adapter::Redis(redis) = &self.adapter else { return None };
+        Some(RawRedis(redis.primaries.clone()))
     }
 
     /// Makes this process stop writing to Redis once another process has upgraded the store (see

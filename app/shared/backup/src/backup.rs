@@ -18,7 +18,7 @@ use super::damage::{is_damaged, placeholders};
 use super::history::{History, last_commit};
 use super::service::{Maintenance, NotReady};
 use super::tables;
-use super::version::{OpenError, Stamp, State, is_too_old, version_key, write_version};
+use super::version::{OpenError, Stamp, State, version_key, write_version};
 
 /// Authenticates backups and journals by encrypting their hashes with the master key.
 #[derive(Clone)]
@@ -182,15 +182,7 @@ pub fn is_unique_key(key: &Key) -> bool {
 }
 
 /// Reverses [`Maintenance::mark_moved`].
-///
-/// # Errors
-///
-/// Fails if the store is too old to be upgraded.
 pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
-    if is_too_old(store, now).await? {
-        return Err(OpenError::TooOld);
-    }
-
     let Some(found) = store.load(&version_key(), now).await? else { return Ok(()) };
     let Some(Stamp { version, state: State::Moved }) = Stamp::parse(&found.value) else { return Ok(()) };
 

@@ -1,4 +1,4 @@
-//! Opening, checking, upgrading, backing up and restoring the store, and master key rotation.
+//! Opening, checking, backing up and restoring the store, and master key rotation.
 //!
 //! Every function that uses the store or the scratch database fails if that database fails. The `# Errors` sections do
 //! not repeat this.
@@ -19,7 +19,6 @@ mod history;
 mod loss;
 mod lost_pages;
 mod master_keys;
-mod migrations;
 mod offline_backup;
 mod open;
 mod organisation;
@@ -31,7 +30,6 @@ mod rotation;
 mod scratch;
 mod service;
 mod tables;
-mod upgrade;
 mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
@@ -43,11 +41,8 @@ pub use history::{Divergence, History, MAX_COMMIT_DISTANCE, Point};
 pub use loss::accept_loss;
 pub use lost_pages::LostPages;
 pub use master_keys::{OLD_KEY_GRACE_PERIOD, check_key_ids, required_key_ids};
-pub use migrations::{
-    Dataset, INTERMEDIATE_RELEASE, MIGRATIONS, Migration, OLDEST_STORE_VERSION, STORE_VERSION, Step, pending_migrations,
-};
-pub use offline_backup::OfflineBackup;
-pub use open::{StoreIdentity, StoreState, check, open_store, seal_canary};
+pub use offline_backup::{OfflineBackup, load_settled_time};
+pub use open::{StoreIdentity, StoreState, check, check_identity, open_store, seal_canary};
 pub use organisation::check_build;
 pub use passkey_hosts::PasskeyHosts;
 pub use postern_identity::email::BackupStep;
@@ -55,5 +50,4 @@ pub use restore::{RestorePlan, RestoreReport, Restorer, Snapshot, VaultPages};
 pub use rotation::RotationCounts;
 pub use scratch::{Scratch, ValueKind, Values};
 pub use service::{EMPTIED_ADVICE, Maintenance, NotReady};
-pub use upgrade::Upgrade;
-pub use version::{OpenError, current_stamp, is_outdated, is_too_old, version_key};
+pub use version::{OpenError, STORE_VERSION, Stamp, State, check_layout, current_stamp, version_key};

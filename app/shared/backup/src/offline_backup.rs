@@ -6,16 +6,18 @@ use postern_core::engine::records;
 use postern_core::model::Timestamp;
 use postern_core::port::{Scope, Store, StoreError, StoredValue};
 use postern_core::rules::settling::Settling;
+use postern_core::seal::Sealer;
 
 use super::backup::{BackupSealer, backed_up_pages};
-use super::migrations::{STORE_VERSION, pending_migrations};
 use super::open::{StoreState, check_identity};
 use super::tables::clock;
-use super::version::Stamp;
+use super::version::{STORE_VERSION, Stamp};
 
 /// A backup of a store that no process writes to while the backup runs.
 pub struct OfflineBackup<'a> {
     pub store_version: u32,
+    /// The version of Postern that wrote the store, for display.
+    pub release: &'static str,
     /// The public store ID. It is empty if the master keys do not open the store.
     pub identity: String,
     /// The number of the last commit.
@@ -32,25 +34,21 @@ impl OfflineBackup<'_> {
             _ => String::new(),
         };
 
-        // The record of the settled time is optional, because it is missing until a portal has served the store.
-        if let Ok(Some(record)) = store.load(&clock(), now).await
-            && let Ok(settling) = records::open::<Settling>(&sealer.sealer, &clock(), &record.value)
-        {
-            store.settled_time().set(settling.time());
-        }
+        load_settled_time(store, &sealer.sealer, now).await;
         let bounds = store.time_bounds(now);
 
         let scan = store.scan(Scope::Everything, bounds.earliest).await?;
         let position = scan.position();
-        Ok(Self { store_version, identity, position, sealer, pages: backed_up_pages(scan, bounds).boxed() })
+        let release = if store_version == STORE_VERSION { env!("CARGO_PKG_VERSION") } else { "of another version" };
+        Ok(Self { store_version, release, identity, position, sealer, pages: backed_up_pages(scan, bounds).boxed() })
     }
+}
 
-    /// Returns the version of Postern that wrote the store, for display.
-    pub fn release(&self) -> &'static str {
-        match pending_migrations(self.store_version) {
-            Some([]) => env!("CARGO_PKG_VERSION"),
-            Some([next, ..]) => next.release,
-            None => "of another version",
-        }
+/// Gives a store that no portal has opened its settled time. There is none until a portal has served the store.
+pub async fn load_settled_time(store: &dyn Store, sealer: &Sealer, now: Timestamp) {
+    if let Ok(Some(record)) = store.load(&clock(), now).await
+        && let Ok(settling) = records::open::<Settling>(sealer, &clock(), &record.value)
+    {
+        store.settled_time().set(settling.time());
     }
 }

@@ -146,7 +146,7 @@ pub async fn check(
 }
 
 /// Checks the identity records and the master keys. `sealer` is `None` without a master key.
-pub(super) async fn check_identity(
+pub async fn check_identity(
     store: &dyn Store,
     sealer: Option<&Sealer>,
     expected: Option<&str>,

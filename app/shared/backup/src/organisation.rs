@@ -10,9 +10,8 @@ use postern_core::model::Timestamp;
 use postern_core::port::Store;
 use postern_identity::Backend;
 
-use super::migrations::FIRST_VERSION_WITH_ORGANISATION_MARKER;
 use super::tables::organisation_marker;
-use super::version::{OpenError, Stamp};
+use super::version::OpenError;
 
 /// Marks the store as one that the full build has used. Writes nothing if it has the marker already.
 pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError> {
@@ -26,15 +25,9 @@ pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError>
 ///
 /// # Errors
 ///
-/// [`OpenError::UsedByOrganisation`] if this is the small build, and the store either has the marker or dates from a
-/// version before the marker was introduced.
+/// [`OpenError::UsedByOrganisation`] if this is the small build, and the store has the marker.
 pub async fn check_build(store: &dyn Store, has_organisation: bool, now: Timestamp) -> Result<(), OpenError> {
-    if has_organisation {
-        return Ok(());
-    }
-
-    let is_older = Stamp::load(store, now).await?.is_some_and(|it| it.version < FIRST_VERSION_WITH_ORGANISATION_MARKER);
-    if is_older || store.load(&organisation_marker(), now).await?.is_some() {
+    if !has_organisation && store.load(&organisation_marker(), now).await?.is_some() {
         return Err(OpenError::UsedByOrganisation);
     }
     Ok(())

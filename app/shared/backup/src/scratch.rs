@@ -33,7 +33,7 @@ pub enum ValueKind {
 }
 
 impl ValueKind {
-    pub(super) const fn of(content: &Content) -> Self {
+    pub const fn of(content: &Content) -> Self {
         match content {
             Content::Record(..) => Self::Record,
             Content::Attempts(..) => Self::Attempts,
@@ -82,6 +82,12 @@ pub struct Values {
 }
 
 impl Values {
+    /// Returns a new, empty collection in the same database.
+    #[must_use]
+    pub fn another(&self) -> Self {
+        self.scratch.values()
+    }
+
     pub fn count(&self) -> Result<u64> {
         self.with_table(|table| Ok(table.len()?))
     }

@@ -31,8 +31,3 @@ pub(super) fn portal_marker() -> RecordKey<()> {
 pub(super) fn organisation_marker() -> RecordKey<()> {
     RecordKey::new(Key::identity_slot("demo"), "organisation-marker", KIB)
 }
-
-/// A quorum's session, as a migration sees it.
-pub(super) fn quorum_session(id: &str) -> RecordKey<rmpv::Value> {
-    RecordKey::new(id, "quorum", 4096 * KIB)
-}

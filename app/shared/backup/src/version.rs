@@ -4,7 +4,8 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Key, Store, StoreError};
 use postern_identity::portal_key;
 
-use super::migrations::{INTERMEDIATE_RELEASE, OLDEST_STORE_VERSION, STORE_VERSION};
+/// The version of the stored data that this binary reads and writes. `postern-upgrade` converts the earlier ones.
+pub const STORE_VERSION: u32 = 13;
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]
@@ -23,16 +24,14 @@ pub enum OpenError {
     )]
     MasterKeyMissing(String),
     #[error(
-        "the store has version {0}, but this postern supports version {STORE_VERSION}: install the version of Postern \
-         that last used the store"
+        "the store has version \"{0}\", which this postern (store version {STORE_VERSION}) does not know, and was left \
+         unchanged: install the version of Postern that last used the store"
     )]
     UnsupportedVersion(String),
     #[error(
         "the store is from an earlier version of Postern, or its upgrade is unfinished: stop all instances, and run `postern upgrade`"
     )]
     NeedsUpgrade,
-    #[error("the store is too old, and was left unchanged: upgrade it with {INTERMEDIATE_RELEASE} first")]
-    TooOld,
     #[error(
         "the store was moved with `backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
     )]
@@ -68,19 +67,21 @@ pub enum OpenError {
 
 /// The state of a store. Only a store in the state `Open` can be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum State {
+pub enum State {
     Open,
     /// The store's data has been moved to another store.
     Moved,
     Restoring,
-    /// An upgrade is under way, so some records may already have the next version.
+    /// An upgrade from this version is working out what to change.
     Upgrading,
+    /// An upgrade to this version is applying its changes.
+    Migrated,
 }
 
 /// The version stamp, which gives the version and the state of a store. It is stored as text, such as `12` or
 /// `moved 12`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Stamp {
+pub struct Stamp {
     pub version: u32,
     pub state: State,
 }
@@ -92,6 +93,7 @@ impl Stamp {
             Some(("moved", version)) => (State::Moved, version.parse()),
             Some(("restoring", version)) => (State::Restoring, version.parse()),
             Some(("upgrading", version)) => (State::Upgrading, version.parse()),
+            Some(("migrated", version)) => (State::Migrated, version.parse()),
             _ => (State::Open, text.parse()),
         };
         Some(Self { version: version.ok()?, state })
@@ -103,6 +105,7 @@ impl Stamp {
             State::Moved => "moved ",
             State::Restoring => "restoring ",
             State::Upgrading => "upgrading ",
+            State::Migrated => "migrated ",
         };
         format!("{prefix}{}", self.version).into_bytes()
     }
@@ -133,45 +136,21 @@ pub fn current_stamp() -> Vec<u8> {
 /// # Errors
 ///
 /// Fails if the store is unavailable, has another version, was moved or is being restored.
-pub(super) async fn check_layout(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
+pub async fn check_layout(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
     let stamp = store.load(&version_key(), now).await?;
     stamp.map_or(Ok(()), |stamp| check_version(&stamp.value))
 }
 
 /// Accepts only the version stamp that this binary writes.
 pub(super) fn check_version(bytes: &[u8]) -> Result<(), OpenError> {
-    if is_too_old_stamp(bytes) {
-        return Err(OpenError::TooOld);
-    }
-
     let stamp = Stamp::parse(bytes).filter(|stamp| !stamp.is_newer());
     let stamp = stamp.ok_or_else(|| OpenError::UnsupportedVersion(String::from_utf8_lossy(bytes).into_owned()))?;
 
     match stamp.state {
         State::Open if stamp.version == STORE_VERSION => Ok(()),
-        State::Open | State::Upgrading => Err(OpenError::NeedsUpgrade),
+        State::Open | State::Upgrading | State::Migrated => Err(OpenError::NeedsUpgrade),
         State::Moved => Err(OpenError::Moved),
         State::Restoring => Err(OpenError::RestoreUnfinished),
-    }
-}
-
-/// Returns whether the store has records of an earlier version.
-pub async fn is_outdated(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
-    Ok(Stamp::load(store, now).await?.is_some_and(|stamp| stamp.version < STORE_VERSION))
-}
-
-/// Returns whether the store is too old for any migration in this binary. That includes a store whose upgrade to 0.6.0
-/// was never finished.
-pub async fn is_too_old(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
-    Ok(store.load(&version_key(), now).await?.is_some_and(|stamp| is_too_old_stamp(&stamp.value)))
-}
-
-fn is_too_old_stamp(bytes: &[u8]) -> bool {
-    match Stamp::parse(bytes) {
-        Some(stamp) => stamp.version < OLDEST_STORE_VERSION,
-        // The first releases wrote these states without a version number. Any other stamp that cannot be parsed is
-        // damaged, not old.
-        None => matches!(bytes, b"moved" | b"restoring" | b"upgrading" | b"upgrading: cleanup"),
     }
 }
 

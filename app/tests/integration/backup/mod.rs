@@ -8,4 +8,3 @@ mod restored;
 mod scans;
 mod settled_time;
 mod startup;
-mod upgrades;

@@ -105,12 +105,26 @@ async fn new_master_key_encrypts_but_old_key_is_required_until_rotation() {
 }
 
 #[tokio::test]
-async fn store_version_before_the_oldest_migration_fails_startup() {
-    for version in ["1", "9", "10"] {
+async fn store_that_is_not_fully_upgraded_fails_startup() {
+    for version in ["1", "12", "upgrading 12", &*format!("migrated {STORE_VERSION}")] {
         let deployment = Deployment::default();
         deployment.start_with(&[1]).await.expect("open");
         deployment.put("version", version.as_bytes()).await;
-        assert!(matches!(deployment.start_with(&[1]).await.err(), Some(OpenError::TooOld)), "{version}");
+        assert!(matches!(deployment.start_with(&[1]).await.err(), Some(OpenError::NeedsUpgrade)), "{version}");
+    }
+}
+
+#[tokio::test]
+async fn undoing_a_move_keeps_the_version_of_the_data() {
+    let app = crate::harness::TestApp::open().await;
+    let key = postern_backup::version_key();
+    for (moved, reopened) in [("moved 11", "11"), ("moved 99", "99")] {
+        app.store.put(key.clone(), moved.into(), None, app.now()).await.expect("a store");
+
+        postern_backup::undo_move(&*app.store, app.now()).await.expect("a store");
+
+        let stamp = app.store.load(&key, app.now()).await.expect("a store").expect("a stamp");
+        assert_eq!(stamp.value, reopened.as_bytes());
     }
 }
 

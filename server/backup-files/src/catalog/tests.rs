@@ -5,6 +5,7 @@ use redb::backends::InMemoryBackend;
 use tempfile::TempDir;
 
 use super::*;
+use crate::journal::HistoryCommits;
 use crate::journal::tests::{FakeStore, sealer};
 use crate::replay::Replay;
 
@@ -25,7 +26,7 @@ fn commits(catalog: &BackupCatalog, branches: &[Branch]) -> Vec<String> {
         let values = Scratch::new(InMemoryBackend::new()).expect("a database").values();
         let backup = &branch.backups.last().expect("a backup").header;
         let verify_hash = &|hash: &[u8; 32], sealed: &[u8]| sealer().is_authentic(hash, sealed);
-        let replay = Replay { catalog, history: &branch.history, backup, verify_hash };
+        let replay = Replay { backup, commits: &HistoryCommits { catalog, history: &branch.history, verify_hash } };
         let outcome = replay.apply(&values, None, SystemClock.now()).expect("a database");
         assert!(outcome.error.is_none(), "{:?}", outcome.error);
 
@@ -101,15 +102,30 @@ fn history_is_followed_beyond_the_checkpoints_of_one_file() {
 }
 
 #[test]
-fn backup_that_is_too_old_is_neither_an_ancestor_nor_of_another_history() {
+fn opaque_backup_is_neither_an_ancestor_nor_of_another_history() {
     let (mut store, _, _dir) = backed_up_store();
     let newest = store.back_up();
     let mut catalog = catalog(&store);
-    catalog.backups[1].header.store_version = 8;
+    let header = &mut catalog.backups[1].header;
+    (header.store_version, header.checkpoint) = (header.store_version - 1, None);
 
     assert!(catalog.retain_ancestors("ab", store.history).is_empty());
     let paths: Vec<_> = catalog.backups.into_iter().map(|backup| backup.path).collect();
     assert_eq!(paths, [newest]);
+}
+
+#[test]
+fn backup_of_an_earlier_format_is_left_out_but_one_of_a_later_format_is_unreadable() {
+    let (store, _, _dir) = backed_up_store();
+    for format in [1, 3] {
+        let path = store.dir.join(format!("postern-{format}.backup"));
+        std::fs::write(path, format!("postern backup {format}\n")).expect("a file");
+    }
+
+    let BackupCatalog { backups, unreadable, .. } = catalog(&store);
+
+    let [(path, FormatError::Unknown)] = &unreadable[..] else { panic!("{unreadable:?}") };
+    assert_eq!((backups.len(), path), (1, &store.dir.join("postern-3.backup")));
 }
 
 #[test]

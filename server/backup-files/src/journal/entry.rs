@@ -16,7 +16,7 @@ pub(super) const MARK_LEN: u32 = 32;
 
 /// The changes of one commit.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Entry {
+pub struct Entry {
     pub at: Timestamp,
     pub number: u64,
     pub changes: Vec<Change>,

@@ -10,8 +10,8 @@ use postern_platform::files::{create_private_file, remove_if_exists};
 
 use super::entry::{MAGIC, MARK_LEN, parse_sync_mark, sync_mark};
 use super::reader::JournalReader;
-use crate::files::{JOURNAL_SUFFIX, first_commit_in_name, is_same_lineage, list_files};
-use crate::format::Header;
+use crate::files::{first_commit_in_name, is_same_lineage, list_journal_paths};
+use crate::format::{Header, has_earlier_format};
 
 /// What is known of a journal file before it is verified.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,9 +27,8 @@ impl JournalFile {
     fn open(path: PathBuf, sealer: &BackupSealer) -> Option<Self> {
         let first = first_commit_in_name(path.file_name()?.to_str()?)?;
         let mark = last_sync_mark(&path);
-        // Skip files of the old format, which never have a sync mark. A file that has a mark but the old first line is
-        // a damaged file of the current format, and stays in the list.
-        if mark.is_none() && has_old_format(&path) {
+        // A file that ends in a sync mark has the current format, even if its first line is damaged and names another.
+        if mark.is_none() && has_earlier_format(&path, MAGIC) {
             return None;
         }
 
@@ -45,13 +44,6 @@ impl JournalFile {
     pub fn fits(&self, history: &History) -> bool {
         self.end.is_none_or(|end| history.contains(end))
     }
-}
-
-/// Returns whether a journal file has the format from before Postern 0.4.0. Such a file is of no use, because the
-/// backups that it continues are too old to be restored.
-fn has_old_format(path: &Path) -> bool {
-    let mut line = [0; MAGIC.len()];
-    File::open(path).and_then(|file| file.read_exact_at(&mut line, 0)).is_ok() && line == *b"postern journal 2\n"
 }
 
 fn last_sync_mark(path: &Path) -> Option<Point> {
@@ -97,10 +89,10 @@ fn shared_part(path: &Path, history: &History) -> Option<(u64, Vec<u8>)> {
     shared
 }
 
-/// Returns the journal files except those of the old format, sorted by their first commits.
+/// Returns the journal files except those of an earlier format, sorted by their first commits.
 pub(crate) fn list_journals(dir: &Path, sealer: &BackupSealer) -> io::Result<Vec<JournalFile>> {
     let mut journals: Vec<_> =
-        list_files(dir, JOURNAL_SUFFIX)?.into_iter().filter_map(|path| JournalFile::open(path, sealer)).collect();
+        list_journal_paths(dir)?.into_iter().filter_map(|path| JournalFile::open(path, sealer)).collect();
     journals.sort_by_key(|file| file.first);
     Ok(journals)
 }

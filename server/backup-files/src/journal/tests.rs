@@ -146,7 +146,7 @@ fn zeros_or_garbage_after_the_last_sync_are_a_torn_write() {
 }
 
 #[test]
-fn file_of_the_old_format_is_not_listed_but_one_with_a_damaged_version_is() {
+fn file_of_an_earlier_format_is_not_listed_but_one_with_a_damaged_version_is() {
     let dir = tempfile::tempdir().expect("a directory");
     let old = [&b"postern journal 2\n"[..], &[0; 100]].concat();
     std::fs::write(dir.path().join("postern-n1-1.journal"), &old).expect("a file");

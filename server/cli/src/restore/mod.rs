@@ -11,8 +11,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use postern_backup::{
-    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, Values, check_build, is_outdated,
-    is_too_old, undo_move,
+    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, Values, check_build, undo_move,
 };
 use postern_backup_files::{is_journal, list_backups, parent_dir, write_offline_backup};
 use postern_config::{Config, ConfigSources, HAS_ORGANISATION, NEEDS_ORGANISATION};
@@ -22,6 +21,7 @@ use postern_core::seal::MasterBytes;
 use postern_identity::audit::{Action, ActorKind};
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
+use postern_upgrade::is_outdated;
 
 use self::report::{print_copy_report, print_report, print_undone_changes};
 use self::source::{Source, require_partial_flag};
@@ -35,6 +35,9 @@ const STAGING_DIR: &str = "restoring";
 
 const NOT_EMPTY: &str = "that store already exists. To leave it alone, restore a copy with --copy-to FOLDER. To \
     restore over it, add --replace, which keeps its newer data";
+
+const OUTDATED: &str = "that store is from an earlier version of Postern, so its newer data and revocations cannot be \
+    kept. Nothing was changed; run `postern upgrade` first. If that is not possible, add --discard-newer";
 
 const NOT_SAVED: &str =
     "Nothing was changed, because that store cannot be saved first; add --no-save to go on without saving it";
@@ -137,7 +140,7 @@ async fn run(portal: &dyn Portal, config: &Config, path: &Path, args: &RestoreAr
     // disk.
     let needed_bytes = if args.check || config.is_copy { SCRATCH_BYTES_PER_BYTE * largest_backup(path) } else { 0 };
     let scratch = scratch::create(config, needed_bytes)?;
-    let source = Source::open(path, &restorer, scratch, args.partial, args.check, now)?;
+    let source = Source::open(config, path, &restorer, scratch, args.partial, args.check, now)?;
     let mut snapshot = source.read(args.at)?;
     snapshot.is_move &= !args.discard_newer && !config.is_copy;
     let latest = args.at.filter(|_| args.discard_newer).and_then(|_| source.latest_values());
@@ -200,12 +203,9 @@ impl Restore<'_> {
         }
 
         let old_store = existing.filter(|_| !self.args.discard_newer);
-        // Refuse a store whose format is too old to read, because the revocations in it would be lost. If the check
-        // itself fails, the store is damaged, and `Restorer::plan` handles that case.
-        if let Some(store) = old_store
-            && matches!(is_too_old(store, self.now).await, Ok(true))
-        {
-            bail!(OpenError::TooOld);
+        // If this check itself fails, the store is damaged, and `Restorer::plan` handles that case.
+        if let Some(store) = old_store {
+            ensure!(!matches!(is_outdated(store, self.now).await, Ok(true)), OUTDATED);
         }
 
         let spinner = progress::spinner("Verifying");
@@ -237,14 +237,6 @@ impl Restore<'_> {
                  version of Postern, or was rolled back or emptied. Nothing was changed. To restore anyway, add \
                  --discard-newer. The restore then saves that store and discards its changes, including those to \
                  vaults and to the MFA API's users",
-            );
-        }
-
-        if let Some(store) = old_store.filter(|_| plan.report.used_newer_store) {
-            ensure!(
-                !is_outdated(store, self.now).await?,
-                "the existing store is from an earlier version of Postern. Nothing was changed; run `postern upgrade` \
-                 first, or restore with that version"
             );
         }
 
@@ -306,7 +298,11 @@ impl Restore<'_> {
             // Take the store's lock and release it at once, to fail early if the store is in use or belongs to another
             // user. The next line would otherwise mistake such a store for a damaged one.
             drop(EmbeddedStore::lock(dir)?);
-            existing = EmbeddedStore::open(dir).inspect_err(|error| eprintln!("postern: {error}")).ok();
+            match EmbeddedStore::open(dir) {
+                Ok(store) => existing = Some(store),
+                Err(error) if error.needs_upgrade() => ensure!(self.args.discard_newer, OUTDATED),
+                Err(error) => eprintln!("postern: {error}"),
+            }
             snapshot.is_move &= existing.is_some();
         }
 

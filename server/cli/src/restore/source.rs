@@ -4,22 +4,23 @@
 //! separate history, so one folder can hold files of several histories. A restore uses only one of them.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use itertools::Itertools as _;
-use postern_backup::{
-    BackupSealer, History, INTERMEDIATE_RELEASE, Restorer, Scratch, Snapshot, Values, pending_migrations,
-};
+use postern_backup::{BackupSealer, History, Restorer, Scratch, Snapshot, Values};
 use postern_backup_files::{
-    Backup, BackupCatalog, Branch, Header, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal, is_same_lineage,
-    parent_dir,
+    Backup, BackupCatalog, Branch, Header, HistoryCommits, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal,
+    is_same_lineage, parent_dir,
 };
+use postern_config::Config;
 use postern_core::model::Timestamp;
+use postern_upgrade::files::{AllCommits, is_old_journal, open_backup, read_backup, read_catalog};
+use postern_upgrade::{is_known_version, migrate};
 
 use crate::output::outln;
-use crate::progress;
+use crate::{progress, upgrade};
 
 /// If the clock differs from the time of every backup by more than this, the clock is probably wrong. The value is over
 /// a year, so that the oldest of twelve monthly backups can still be restored.
@@ -51,6 +52,7 @@ impl Source {
     /// Finds the backups to restore from, and the history that they belong to. `path` is a backup, a journal file or a
     /// directory.
     pub fn open(
+        config: &Config,
         path: &Path,
         restorer: &Restorer,
         scratch: Scratch,
@@ -60,9 +62,9 @@ impl Source {
     ) -> Result<Self> {
         let sealer = restorer.backup_sealer();
         let dir = if path.is_dir() { path } else { parent_dir(path) };
-        let catalog = BackupCatalog::read(dir, &sealer).with_context(|| format!("{} cannot be read", dir.display()))?;
+        let catalog = read_catalog(dir, &sealer).with_context(|| format!("{} cannot be read", dir.display()))?;
         let mut branches = find_branches(&catalog, path, is_partial)?;
-        let loader = Loader { catalog, scratch, now };
+        let loader = Loader { config: config.clone(), dir: dir.to_owned(), catalog, scratch, now };
 
         let newest: Vec<_> =
             branches.iter().map(|branch| format!("  {}  {}", branch.ends_at, branch.newest_file.display())).collect();
@@ -226,22 +228,14 @@ impl Source {
     }
 
     fn load(&self, backup: &Backup, at: Option<Timestamp>) -> Result<Loaded> {
-        let header = &backup.header;
-        ensure!(!header.is_too_old(), "it is too old: restore it with {INTERMEDIATE_RELEASE}, and then upgrade");
-        let Some(pending) = pending_migrations(header.store_version) else {
-            bail!("it needs Postern {}", header.version)
-        };
-
-        let loaded =
-            self.loader.load(backup, &self.history, at, &|hash, sealed| self.sealer.is_authentic(hash, sealed))?;
-        let _spinner = progress::spinner("Migrating");
-        loaded.snapshot.migrate(pending, &self.sealer)?;
-        Ok(loaded)
+        self.loader.load(backup, &self.history, at, &|hash, sealed| self.sealer.is_authentic(hash, sealed))
     }
 }
 
-/// Reads backups and their journal into the scratch database.
+/// Reads backups and their journal into the scratch database, and migrates them to the current store version.
 struct Loader {
+    config: Config,
+    dir: PathBuf,
     catalog: BackupCatalog,
     scratch: Scratch,
     now: Timestamp,
@@ -255,17 +249,28 @@ impl Loader {
         at: Option<Timestamp>,
         verify_hash: VerifyHash<'_>,
     ) -> Result<Loaded> {
+        let header = &backup.header;
+        ensure!(is_known_version(header.store_version), "it needs Postern {}", header.version);
+
         let spinner = progress::spinner("Reading");
         let values = self.scratch.values();
-        backup.read(verify_hash, |page| {
+        read_backup(backup, verify_hash, |page| {
             values.extend(&page)?;
             spinner.set_message(format!("{} values", values.count()?));
             anyhow::Ok(())
         })?;
 
-        let header = &backup.header;
-        let replay = Replay { catalog: &self.catalog, history, backup: header, verify_hash };
+        let current = HistoryCommits { catalog: &self.catalog, history, verify_hash };
+        let replay = Replay { backup: header, commits: &AllCommits { dir: &self.dir, current } };
         let ReplayOutcome { as_of, position, torn_bytes, error } = replay.apply(&values, at, self.now)?;
+        drop(spinner);
+
+        let _spinner = progress::spinner("Migrating");
+        // Migrate as of the snapshot's time. Otherwise a step would drop what has expired since, although later activity
+        // may have renewed it.
+        let context = upgrade::context(&self.config, &self.config.required_master_keys()?, as_of)?;
+        migrate(&values, header.store_version, &context)?;
+
         let is_move = header.is_move && position == header.position;
         let snapshot = Snapshot { values, as_of, position, is_move };
         Ok(Loaded { snapshot, journal_error: error, torn_bytes })
@@ -284,7 +289,7 @@ impl Loader {
 /// backup.
 fn find_branches(catalog: &BackupCatalog, path: &Path, is_partial: bool) -> Result<Vec<Branch>> {
     if !path.is_dir() && !is_journal(path) {
-        let backup = Backup::open(path).with_context(|| format!("{} cannot be restored", path.display()))?;
+        let backup = open_backup(path).with_context(|| format!("{} cannot be restored", path.display()))?;
         return Ok(catalog.branches_from(backup));
     }
 
@@ -293,7 +298,8 @@ fn find_branches(catalog: &BackupCatalog, path: &Path, is_partial: bool) -> Resu
         require_partial_flag(is_partial, &problem)?;
     }
     let mut branches = catalog.branches();
-    if is_journal(path) {
+    // A journal file of an old format does not say which history it belongs to.
+    if is_journal(path) && !is_old_journal(path) {
         let named = catalog.branch_ending_in(path).with_context(|| format!("{} cannot be read", path.display()))?;
         branches.retain(|branch| branch.history.descends_from(&named.history));
     }

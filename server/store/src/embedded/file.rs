@@ -18,7 +18,7 @@ use redb::{CompactionMode, Database, Durability, ReadTransaction, ReadableDataba
 use super::backend::Backend;
 use super::panics::catch_panic;
 use super::tables::{Error, LAST_COMMIT, Result, Tables, read_number};
-use crate::error::{IN_USE, unavailable};
+use crate::error::{IN_USE, NEEDS_UPGRADE, unavailable};
 
 /// On-disk schema version. Files with a different version are rejected.
 const LAYOUT_VERSION: u64 = 2;
@@ -152,6 +152,7 @@ impl DataFile {
 
         match file.read(|transaction| read_number(transaction, "layout"))? {
             Some(LAYOUT_VERSION) => {}
+            Some(..LAYOUT_VERSION) => return Err(io::Error::other(format!("it {NEEDS_UPGRADE}")).into()),
             Some(version) => {
                 let message = format!("it has layout version {version}, but this Postern requires {LAYOUT_VERSION}");
                 return Err(io::Error::other(message).into());

@@ -14,7 +14,7 @@ use super::keys::Kind;
 use super::node::NodeInfo;
 use super::primaries::{Ack, Primaries};
 use super::{RedisStore, codec, scripts, unexpected_reply, unusable};
-use crate::error::{OpenError, Result};
+use crate::error::{NEEDS_UPGRADE, OpenError, Result};
 
 /// Thresholds above which `postern doctor` warns about Redis latency and clock skew.
 const MAX_LATENCY: Duration = Duration::from_millis(20);
@@ -38,15 +38,12 @@ impl RedisStore {
         self.primaries.probe_commands(Ack::Replicas).await
     }
 
-    /// Fails if the store was written by Postern 0.5.0 or earlier. Those releases used different key names, so their
-    /// store would otherwise look empty. If Redis refuses the lookup, this runs the self-test to get a more helpful
-    /// error.
+    /// Fails if the store's keys have other names than this binary uses, because it would otherwise look empty. If Redis
+    /// refuses the lookup, this runs the self-test to get a more helpful error.
     pub(crate) async fn check_key_names(&self) -> Result<(), OpenError> {
-        match self.primaries.has_legacy_key_names().await {
+        match self.primaries.has_other_key_names().await {
             Ok(false) => Ok(()),
-            Ok(true) => Err(OpenError(
-                "the store is too old, and was left unchanged: upgrade it with Postern 0.6.0 first".to_owned(),
-            )),
+            Ok(true) => Err(OpenError(format!("the store {NEEDS_UPGRADE}"))),
             Err(error) if is_temporary(&error) => Err(unusable(error.into_reason())),
             Err(error) => Err(unusable(self.self_test().await.err().unwrap_or(error).into_reason())),
         }
@@ -67,20 +64,16 @@ impl RedisStore {
 }
 
 impl Primaries {
-    /// Returns whether the store keeps its version stamp under the name that it had up to Postern 0.5.0.
-    async fn has_legacy_key_names(&self) -> Result<bool> {
-        let reply = self.get(&self.names.legacy_stamp()).await?;
-        // Treat a damaged version stamp as missing, so that a restore can still open the store.
-        let legacy_stamp = codec::decode_record(reply, Timestamp::from_millis(0)).unwrap_or_default();
+    /// Returns whether the [layout marker](super::keys::KeyNames::layout_marker) says that the keys have other names.
+    async fn has_other_key_names(&self) -> Result<bool> {
+        let reply = self.get(&self.names.layout_marker()).await?;
+        // Treat a damaged marker as missing, so that a restore can still open the store.
+        let marker = codec::decode_record(reply, Timestamp::from_millis(0)).unwrap_or_default();
 
-        Ok(match legacy_stamp.as_ref().map(|stamp| stamp.value.as_slice()) {
-            // The upgrade to 0.6.0 leaves the version 11 under the old name, so that earlier releases refuse to open
-            // the store.
+        Ok(match marker.as_ref().map(|marker| marker.value.as_slice()) {
             None | Some(b"11") => false,
-            // A downgrade was interrupted, and has deleted only some of the current keys.
-            Some(stamp) if stamp.starts_with(b"restoring") => true,
-            // The store is old only if it has no stamp under the current name. An upgraded cluster can have both
-            // stamps, if one of its primaries has gone back to its data from before the upgrade.
+            Some(marker) if !self.router.is_clustered() || marker.starts_with(b"restoring") => true,
+            // In a cluster, the marker's primary may have gone back to its data from before an upgrade.
             Some(_) => self.get(&self.names.name(Kind::Record, &Key::new(PORTAL_SLOT, "version"))).await?.is_none(),
         })
     }

@@ -123,8 +123,8 @@ impl KeyNames {
         format!("{}{HASH_TAG}:reservation-queue", self.prefix)
     }
 
-    /// Returns the name under which Postern 0.5.0 and earlier kept the store's version stamp.
-    pub(super) fn legacy_stamp(&self) -> String {
+    /// Returns the record that says how keys are named. It is missing or `11` if they have the names of this module.
+    pub(super) fn layout_marker(&self) -> String {
         format!("{}{{postern}}:r:version", self.prefix)
     }
 

@@ -281,8 +281,8 @@ impl Merge<'_> {
     async fn has_lost_account(&self, store: &dyn Store) -> Result<bool, StoreError> {
         for value in self.backup.select(|key| key.name() == USER) {
             let StoredValue { key, content: Content::Record(record, expires_at) } = value? else { continue };
-            // Expired accounts and invitations do not count, because version 0.1.0 removed them without recording a
-            // deletion.
+            // A visitor expires without a record of its deletion. A missing invitation does not count either, because
+            // it is too little evidence to bring back values that may have been revoked.
             if expires_at.is_none_or(|expires_at| expires_at > self.restorer.now)
                 && !records::open::<User>(&self.restorer.sealer, &key, &record.value)
                     .is_ok_and(|user| user.is_invited())

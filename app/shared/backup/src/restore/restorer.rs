@@ -91,13 +91,11 @@ impl Restorer {
         content: &mut Content,
         is_stale: bool,
     ) -> Result<Option<EmailAddress>, InternalError> {
-        if let Content::Record(record, expires_at) = content
+        if let Content::Record(record, _) = content
             && key.name() == USER
         {
             let mut user = records::open::<User>(&self.sealer, key, &record.value)?;
 
-            // Remove the expiry from accounts, which may still have one if they date from version 0.1.0.
-            *expires_at = expires_at.filter(|_| user.account.is_none());
             user.sessions.clear();
             if let Some(account) = &mut user.account {
                 account.end_sign_ins_after_restore(self.now);

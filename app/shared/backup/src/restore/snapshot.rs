@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
 use postern_core::port::{Key, StoreError};
 use postern_identity::audit::{self, is_audit_key};
@@ -11,7 +10,6 @@ use postern_identity::people::tables::is_derived;
 use super::keys::vault_of;
 use crate::backup::BackupSealer;
 use crate::master_keys::has_keys_for;
-use crate::migrations::Migration;
 use crate::scratch::{ValueKind, Values};
 
 /// The contents of a backup, with its journal applied.
@@ -26,15 +24,6 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Applies the [pending migrations](crate::pending_migrations).
-    ///
-    /// # Errors
-    ///
-    /// Fails if a step of a migration fails.
-    pub fn migrate(&self, pending: &[Migration], sealer: &BackupSealer) -> Result<(), InternalError> {
-        pending.iter().try_for_each(|migration| migration.apply(&self.values, &sealer.sealer, &*sealer.entropy))
-    }
-
     /// Returns the keys of the damaged records. If a master key is missing, the result is empty, because the records
     /// that it encrypted only look damaged and must not be replaced with earlier copies.
     pub fn damaged_keys(&self, sealer: &BackupSealer) -> Result<BTreeSet<Key>, StoreError> {

@@ -1,0 +1,268 @@
+//! Upgrades a store in place. The version stamp says how far that has come, and no release opens the store meanwhile.
+//!
+//! | Stamp | The truth | What comes next, and can be repeated |
+//! |---|---|---|
+//! | `7` | the old values | a backup |
+//! | `upgrading 7` | the old values | all steps run on a copy, and their changes are written to the redo log |
+//! | `migrated 13` | the old values and the redo log | the log is applied |
+//! | `13` | the new values | the portal rebuilds its derived records |
+
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result};
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use postern_backup::{
+    BackupSealer, OfflineBackup, OpenError, STORE_VERSION, Scratch, Stamp, State, ValueKind, Values, check_identity,
+    check_layout, load_settled_time, version_key,
+};
+use postern_core::model::Timestamp;
+use postern_core::port::{
+    Cause, Checkpoint, Expect, Lane, LeasedJob, MAX_POSTPONEMENT, Scope, Store, StoreError, Write, WriteOutcome,
+};
+use postern_identity::long_job::JobProgress;
+use postern_identity::people::tables::rebuild_marker;
+use postern_store::{OpenStore, check_no_instances};
+use strum::IntoEnumIterator as _;
+
+use crate::data::{Context, Job, Table, record};
+use crate::layouts::FirstNames;
+use crate::redo_log::{Change, RedoLog, changed_meanwhile};
+use crate::versions;
+
+/// Scans see the store from this time, at which nothing has expired. The clock may be wrong just after a boot.
+const EPOCH: Timestamp = Timestamp::from_millis(0);
+
+const UNFINISHED: &str = "the upgrade is unfinished";
+
+/// The upgrade that a store needs.
+pub struct Upgrade {
+    /// The store in today's layout, to which the upgrade writes.
+    store: Arc<dyn Store>,
+    first_names: Option<Arc<FirstNames>>,
+    context: Context,
+    /// The stamp as it was found.
+    found: Stamp,
+    /// The condition that holds as long as no other process has written the stamp.
+    stamp: Expect,
+}
+
+impl Upgrade {
+    /// Returns the upgrade that the store needs, or `None` if the store is empty or has the current version. Nothing is
+    /// written. `expected` is the previously seen store ID, if any, and `has_organisation` says whether this is the full
+    /// build.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store could not be opened even after an upgrade.
+    pub async fn find(
+        store: &OpenStore,
+        context: Context,
+        expected: Option<&str>,
+        has_organisation: bool,
+    ) -> Result<Option<Self>, OpenError> {
+        Self::find_in(store.store(), FirstNames::find(store).await?, context, expected, has_organisation).await
+    }
+
+    async fn find_in(
+        store: Arc<dyn Store>,
+        first_names: Option<Arc<FirstNames>>,
+        context: Context,
+        expected: Option<&str>,
+        has_organisation: bool,
+    ) -> Result<Option<Self>, OpenError> {
+        let now = context.now;
+        let current = store.load(&version_key(), now).await?;
+        let stamp = current.map_or(Expect::Absent, |stamp| Expect::Revision(stamp.revision));
+
+        let source = first_names.as_deref().map_or(&*store, |names| names as &dyn Store);
+        match check_layout(source, now).await {
+            Err(OpenError::NeedsUpgrade) => {}
+            result => return result.map(|()| None),
+        }
+        let found = Stamp::load(source, now).await?.ok_or_else(changed_meanwhile)?;
+        if !versions::is_known_version(found.version) {
+            return Err(OpenError::UnsupportedVersion(found.version.to_string()));
+        }
+        versions::check_build(found.version, has_organisation)?;
+        check_identity(source, Some(&context.sealer), expected, now).await?;
+
+        load_settled_time(source, &context.sealer, now).await;
+        Ok(Some(Self { store, first_names, context, found, stamp }))
+    }
+
+    /// Returns the store version that was found.
+    pub const fn version(&self) -> u32 {
+        self.found.version
+    }
+
+    /// Returns whether an earlier run has closed the store, and so has already made the backup.
+    pub fn has_begun(&self) -> bool {
+        self.found.state != State::Open
+    }
+
+    /// Returns the store for reading, whatever its layout.
+    pub fn source(&self) -> &dyn Store {
+        self.first_names.as_deref().map_or(&*self.store, |names| names as &dyn Store)
+    }
+
+    /// Logs a checkpoint, and begins a backup of the old version.
+    ///
+    /// # Errors
+    ///
+    /// The pages end with an error if another upgrade has begun.
+    pub async fn backup(&self, sealer: BackupSealer) -> Result<OfflineBackup<'_>, StoreError> {
+        let Context { entropy, now, .. } = &self.context;
+        if self.first_names.is_none() {
+            let last_commit = self.store.scan(Scope::Everything, *now).await?.position();
+            self.store.append(Checkpoint::new(&**entropy, last_commit, Cause::Routine).log_entry(), *now).await?;
+        }
+
+        let backup = OfflineBackup::begin(self.source(), sealer, *now).await?;
+        let check = stream::once(self.check_stamp()).map_ok(|()| Vec::new());
+        let release = versions::release_of(self.found.version).unwrap_or(backup.release);
+        Ok(OfflineBackup { release, pages: backup.pages.chain(check).boxed(), ..backup })
+    }
+
+    /// Upgrades the store.
+    ///
+    /// # Errors
+    ///
+    /// Fails if another process writes to the store, the store is full, or a step fails. If no value has changed by
+    /// then, the store is left as it was found.
+    pub async fn run(mut self, scratch: &Scratch, on_progress: impl Fn(JobProgress)) -> Result<()> {
+        if self.found.state != State::Migrated
+            && let Err(error) = self.prepare(scratch, &on_progress).await
+        {
+            let is_undone = !self.has_begun() && self.undo().await.is_ok();
+            return Err(error.context(if is_undone { "the store was not upgraded" } else { UNFINISHED }));
+        }
+        self.finish(on_progress).await.context(UNFINISHED)
+    }
+
+    /// Closes the store, and writes the redo log.
+    async fn prepare(&mut self, scratch: &Scratch, on_progress: impl Fn(JobProgress)) -> Result<()> {
+        let closed = Stamp { state: State::Upgrading, ..self.found };
+        self.write_stamp(closed).await?;
+        if let Some(names) = &self.first_names {
+            names.write_stamp(closed).await?;
+        }
+        self.redo_log()?.discard().await?;
+        // An instance may have started during the backup.
+        check_no_instances(self.source()).await?;
+
+        let values = scratch.values();
+        let mut scan = self.source().scan(Scope::Everything, EPOCH).await?;
+        while let Some(page) = scan.next().await? {
+            values.extend(&page)?;
+            on_progress(JobProgress { done: values.count()?, total: None });
+        }
+        drop(scan);
+        let (jobs, removals) = (Table::beside(&values), Table::beside(&values));
+        self.load_jobs(&jobs, &removals).await?;
+
+        versions::migrate_with_jobs(&values, &jobs, self.found.version, &self.context)?;
+        values.insert(&rebuild_marker(), &record(Vec::new(), None))?;
+
+        self.keep_only_changes(&values, &removals).await?;
+        let puts = values.select(|key| *key != version_key()).map(|value| Ok(Change::Put(value?)));
+        let queued = jobs.entries().map(|job| Ok(Change::Queue(job?.1)));
+        // Removals come first, because they make room.
+        let changes = removals.entries().map(|change| Ok(change?.1)).chain(puts).chain(queued);
+        self.redo_log()?.write(changes).await?;
+        Ok(())
+    }
+
+    /// Copies the queued jobs to `jobs`, and notes their removal from the queue.
+    async fn load_jobs(&self, jobs: &Table, removals: &Table) -> Result<()> {
+        if let Some(names) = &self.first_names {
+            names.load_jobs(jobs).await?;
+        }
+
+        // A lease is the only way to read a job. Seen from decades ago, no job has expired, and every job is so far
+        // ahead that it counts as due, unless it was leased at that same time. An interrupted run may have done so, which
+        // is why all jobs are first leased at yet another time.
+        for (time, is_reading) in [(EPOCH, false), (EPOCH + 2 * MAX_POSTPONEMENT, true)] {
+            for lane in Lane::iter() {
+                while let Some(leased) = self.store.lease(lane, time + Duration::from_millis(1), time).await? {
+                    let LeasedJob { id, value, expires_at, .. } = leased;
+                    if is_reading {
+                        let name = format!("job {:020}", id.number);
+                        jobs.insert(&name, &Job { lane, value, expires_at })?;
+                        removals.insert(&name, &Change::Unqueue(lane, id.number))?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Takes those values out of `values` that the store already has, and notes the removal of those that it must lose.
+    async fn keep_only_changes(&self, values: &Values, removals: &Table) -> Result<()> {
+        let mut count = 0_u64;
+        let mut scan = self.store.scan(Scope::Everything, EPOCH).await?;
+        while let Some(page) = scan.next().await? {
+            for stored in page.into_iter().filter(|stored| stored.key != version_key()) {
+                let kind = ValueKind::of(&stored.content);
+                match values.get(&stored.key, kind)? {
+                    Some(content) if content == stored.content => values.remove(&stored.key, kind)?,
+                    Some(_) => {}
+                    None => {
+                        count += 1;
+                        removals.insert(&format!("value {count:020}"), &Change::removal_of(stored))?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Opens the store to its old release again.
+    async fn undo(&mut self) -> Result<()> {
+        self.check_stamp().await?;
+        if self.stamp == Expect::Absent {
+            return Ok(());
+        }
+        self.redo_log()?.discard().await?;
+
+        let Some(names) = &self.first_names else { return Ok(self.write_stamp(self.found).await?) };
+        names.write_stamp(self.found).await?;
+        self.store.remove(&version_key(), self.context.now).await?;
+        Ok(())
+    }
+
+    async fn finish(mut self, on_progress: impl Fn(JobProgress)) -> Result<()> {
+        self.write_stamp(Stamp { version: STORE_VERSION, state: State::Migrated }).await?;
+        if let Some(names) = &self.first_names {
+            names.make_room().await?;
+        }
+        self.redo_log()?.apply(|done, total| on_progress(JobProgress { done, total: Some(total) })).await?;
+        if let Some(names) = &self.first_names {
+            names.finish().await?;
+        }
+        Ok(self.write_stamp(Stamp { version: STORE_VERSION, state: State::Open }).await?)
+    }
+
+    fn redo_log(&self) -> Result<RedoLog<'_>, StoreError> {
+        let Expect::Revision(stamp) = self.stamp else { return Err(changed_meanwhile()) };
+        // Redis deletes a value when its time to live is over, so that time must not count from a clock that is ahead.
+        Ok(RedoLog { store: &*self.store, stamp, now: self.store.time_bounds(self.context.now).earliest })
+    }
+
+    async fn check_stamp(&self) -> Result<(), StoreError> {
+        let found = self.store.load(&version_key(), self.context.now).await?;
+        if self.stamp.is_met_by(found.map(|found| found.revision)) { Ok(()) } else { Err(changed_meanwhile()) }
+    }
+
+    async fn write_stamp(&mut self, stamp: Stamp) -> Result<(), StoreError> {
+        let write = Write::new(version_key(), self.stamp, stamp.to_bytes(), None);
+        let WriteOutcome::Done(revision) = self.store.write(write, self.context.now).await? else {
+            return Err(changed_meanwhile());
+        };
+        self.stamp = Expect::Revision(revision);
+        Ok(())
+    }
+}

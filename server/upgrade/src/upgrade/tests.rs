@@ -1,0 +1,145 @@
+use std::collections::BTreeMap;
+
+use futures::TryStreamExt as _;
+use postern_core::model::Secret;
+use postern_core::port::{Content, Key, LogEntry, NewJob, StoredValue};
+use postern_core::rules::settling::Settling;
+use postern_testing::{MemoryStore, SeededEntropy};
+use rmpv::Value;
+
+use super::*;
+use crate::data::{test_context, test_scratch};
+
+const NOW: Timestamp = Timestamp::from_secs(1_800_000_000);
+const IN_A_WEEK: Timestamp = Timestamp::from_secs(1_800_000_000 + 7 * 24 * 60 * 60);
+const NEXT_YEAR: Timestamp = Timestamp::from_secs(1_840_000_000);
+
+async fn put(store: &MemoryStore, key: Key, plaintext: &[u8], expires_at: Option<Timestamp>) {
+    let Context { sealer, entropy, .. } = test_context(NOW);
+    let value = sealer.seal(&key, plaintext, &*entropy);
+    store.put(key, value, expires_at, NOW).await.expect("a store");
+}
+
+/// Returns a store of version 11 with a job, a log, a damaged record, and enough changes for two pages of the redo log.
+async fn outdated() -> Arc<MemoryStore> {
+    let store = Arc::new(MemoryStore::default());
+    store.put(version_key(), "11".into(), None, NOW).await.expect("a store");
+    put(&store, Key::new("postern", "canary"), b"postern canary", None).await;
+    put(&store, Key::new("postern", "lookup-key"), &[2; 32], None).await;
+    put(&store, Key::new("postern", "clock"), &rmp_serde::to_vec_named(&Settling::at(NOW)).expect("a time"), None)
+        .await;
+
+    let drill = rmp_serde::to_vec(&Value::Nil).expect("a value");
+    for number in 0..600 {
+        put(&store, Key::new(number, "quorum-drill"), &drill, Some(IN_A_WEEK)).await;
+    }
+    store.put(Key::new("damaged", "quorum-retired"), vec![0], Some(IN_A_WEEK), NOW).await.expect("a store");
+    let entry = LogEntry { log: Key::new("a", "log"), value: vec![1], capacity: 9, expires_at: None };
+    store.append(entry, NOW).await.expect("a store");
+    let job = NewJob { lane: Lane::Service, value: vec![7], due: NOW, expires_at: IN_A_WEEK };
+    store.enqueue(job, NOW).await.expect("a store");
+    store
+}
+
+async fn find(store: &Arc<MemoryStore>, now: Timestamp) -> Result<Upgrade> {
+    Upgrade::find_in(store.clone(), None, test_context(now), None, true).await?.context("no upgrade is needed")
+}
+
+async fn upgrade(store: &Arc<MemoryStore>, now: Timestamp) -> Result<()> {
+    find(store, now).await?.run(&test_scratch(), |_| {}).await
+}
+
+async fn backup(upgrade: &Upgrade) -> Result<Vec<StoredValue>> {
+    let sealer = BackupSealer::new(&[Secret::new([1; 32])], Arc::new(SeededEntropy::new(3))).context("a master key")?;
+    Ok(upgrade.backup(sealer).await?.pages.try_concat().await?)
+}
+
+/// Returns all values without their revisions.
+async fn contents(store: &MemoryStore) -> BTreeMap<Key, Content> {
+    let mut contents = BTreeMap::new();
+    let mut scan = store.scan(Scope::Everything, NOW).await.expect("a store");
+    while let Some(page) = scan.next().await.expect("a store") {
+        contents.extend(page.into_iter().map(|StoredValue { key, content }| match content {
+            Content::Record(loaded, expires_at) => (key, record(loaded.value, expires_at)),
+            content => (key, content),
+        }));
+    }
+    contents
+}
+
+async fn take_jobs(store: &MemoryStore) -> Vec<Vec<u8>> {
+    let mut jobs = Vec::new();
+    while let Some(job) = store.lease(Lane::Service, NOW + Duration::from_mins(1), NOW).await.expect("a store") {
+        jobs.push(job.value);
+    }
+    jobs
+}
+
+#[tokio::test]
+async fn upgrade_that_is_interrupted_at_any_call_keeps_the_store_closed_and_ends_the_same() {
+    let store = outdated().await;
+    let (snapshot, before) = (store.snapshot(), contents(&store).await);
+    upgrade(&store, NOW).await.expect("an upgrade");
+    let expected = contents(&store).await;
+    let mut stamps = Vec::new();
+
+    for calls in 0.. {
+        store.restore_snapshot(&snapshot);
+        store.fail_after(calls);
+        let result = upgrade(&store, NOW).await;
+        store.set_down(false);
+        if result.is_ok() {
+            break;
+        }
+
+        let stamp = Stamp::load(&*store, NOW).await.expect("a store").expect("a stamp");
+        assert!(stamp.state != State::Open || contents(&store).await == before, "after {calls} calls");
+        stamps.push(stamp.state);
+        upgrade(&store, NOW).await.expect("an upgrade");
+        assert!(contents(&store).await == expected, "after {calls} calls");
+        assert_eq!(take_jobs(&store).await, [[7]], "after {calls} calls");
+    }
+
+    stamps.dedup();
+    assert_eq!(stamps, [State::Open, State::Upgrading, State::Migrated]);
+}
+
+#[tokio::test]
+async fn upgrade_that_meets_an_instance_opens_the_store_again() {
+    let store = outdated().await;
+    store.put(Key::new("0123", "instance"), Vec::new(), None, NOW).await.expect("a store");
+    let before = contents(&store).await;
+
+    let error = upgrade(&store, NOW).await.expect_err("a refusal");
+
+    assert_eq!(error.to_string(), "the store was not upgraded");
+    assert!(contents(&store).await == before);
+}
+
+#[tokio::test]
+async fn clock_that_is_ahead_changes_neither_the_backup_nor_the_result() {
+    let (store, reference) = (outdated().await, outdated().await);
+    upgrade(&reference, NOW).await.expect("an upgrade");
+    let snapshot = store.snapshot();
+
+    let saved = backup(&find(&store, NEXT_YEAR).await.expect("a store")).await.expect("a backup");
+    store.restore_snapshot(&snapshot);
+    upgrade(&store, NEXT_YEAR).await.expect("an upgrade");
+
+    assert_eq!(saved.iter().filter(|value| value.key.name() == "quorum-drill").count(), 600);
+    assert!(contents(&store).await == contents(&reference).await);
+    assert_eq!(take_jobs(&store).await, [[7]]);
+}
+
+#[tokio::test]
+async fn overtaken_upgrade_neither_backs_up_nor_migrates() {
+    let store = outdated().await;
+    let slower = find(&store, NOW).await.expect("a store");
+    upgrade(&store, NOW).await.expect("an upgrade");
+    put(&store, Key::new("later", "quorum-drill"), &[0xc0], Some(IN_A_WEEK)).await;
+
+    assert!(backup(&slower).await.is_err());
+    let before = contents(&store).await;
+    assert!(slower.run(&test_scratch(), |_| {}).await.is_err());
+    assert!(contents(&store).await == before);
+}

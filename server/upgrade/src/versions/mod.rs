@@ -1,0 +1,64 @@
+//! The ordered list of store versions, each with the step that leads from it to the next.
+//!
+//! A step is a function from all values of one version to those of the next. It runs on a copy, so it may fail at any
+//! point and need not be idempotent. It must not rely on derived or short-lived values, which backups lack. Once its
+//! successor is released, a step never changes, unless it has a bug.
+
+mod v11;
+mod v12;
+
+use anyhow::{Context as _, Result};
+use postern_backup::{OpenError, STORE_VERSION, Values};
+
+use crate::data::{Context, Data, Table};
+
+pub(crate) use v11::check_build;
+
+struct Version {
+    number: u32,
+    /// The release that wrote it.
+    release: &'static str,
+    step: fn(&Data<'_>) -> Result<()>,
+}
+
+/// The earlier versions, oldest first. The numbers that are left out existed only between releases.
+const VERSIONS: &[Version] = &[
+    Version { number: 9, release: "0.4.0", step: |_| Ok(()) },
+    Version { number: 10, release: "0.5.0", step: |_| Ok(()) },
+    Version { number: 11, release: "0.6.0", step: v11::migrate },
+    Version { number: 12, release: "0.7.0", step: v12::migrate },
+];
+
+const _: () = assert!(VERSIONS[VERSIONS.len() - 1].number + 1 == STORE_VERSION, "a new store version needs a step");
+
+/// Returns the release that wrote an earlier store version, or `None` if there was none.
+pub(crate) fn release_of(version: u32) -> Option<&'static str> {
+    VERSIONS.iter().find(|known| known.number == version).map(|known| known.release)
+}
+
+/// Returns whether data of this store version can be [migrated](migrate), or needs no migration.
+pub fn is_known_version(version: u32) -> bool {
+    version == STORE_VERSION || release_of(version).is_some()
+}
+
+/// Brings the values of a backup from `version` to the current store version.
+///
+/// # Errors
+///
+/// Fails if the version is unknown, or the master keys do not open the values.
+pub fn migrate(values: &Values, version: u32, context: &Context) -> Result<()> {
+    migrate_with_jobs(values, &Table::beside(values), version, context)
+}
+
+pub(crate) fn migrate_with_jobs(values: &Values, jobs: &Table, version: u32, context: &Context) -> Result<()> {
+    if version == STORE_VERSION {
+        return Ok(());
+    }
+    let first = VERSIONS.iter().position(|known| known.number == version);
+    let first = first.ok_or_else(|| OpenError::UnsupportedVersion(version.to_string()))?;
+
+    let data = Data::new(values, jobs, context)?;
+    VERSIONS[first..].iter().try_for_each(|Version { number, step, .. }| {
+        step(&data).with_context(|| format!("the data of store version {number} cannot be converted"))
+    })
+}
