@@ -59,9 +59,9 @@ pub struct Header {
 }
 
 impl Header {
-    /// Returns whether it is unknown which history the backup belongs to: the header names no checkpoint, and the values
-    /// have another store version, so they are not searched for one. Such a backup is neither pruned nor compared with
-    /// the store.
+    /// Returns whether it is unknown which history the backup belongs to: the header names no checkpoint, and the
+    /// values have another store version, so they are not searched for one. Such a backup is neither pruned nor
+    /// compared with the store.
     pub(crate) const fn is_opaque(&self) -> bool {
         self.checkpoint.is_none() && self.store_version != STORE_VERSION
     }

@@ -266,8 +266,8 @@ impl Loader {
         drop(spinner);
 
         let _spinner = progress::spinner("Migrating");
-        // Migrate as of the snapshot's time. Otherwise a step would drop what has expired since, although later activity
-        // may have renewed it.
+        // Migrate as of the snapshot's time. Otherwise a step would drop what has expired since, although later
+        // activity may have renewed it.
         let context = upgrade::context(&self.config, &self.config.required_master_keys()?, as_of)?;
         migrate(&values, header.store_version, &context)?;
 

@@ -1,8 +1,6 @@
 //! Backup format 1. It is laid out like today's format, but its header has fewer fields, and its chunks are lists of
 //! [`Item`]s with named fields.
 
-#![expect(clippy::disallowed_methods, reason = "handles the keys of all features")]
-
 use std::fs::File;
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::os::unix::fs::{MetadataExt as _, fchown};

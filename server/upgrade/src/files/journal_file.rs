@@ -1,10 +1,8 @@
 //! Journal formats 1 and 2.
 //!
-//! A file begins with the line `postern journal 1` or `postern journal 2`, and a commit number (8 bytes). As today, each
-//! commit then has two frames: its entry, and the sealed hash of the file so far. There are neither checkpoints nor
-//! sync marks. Format 2 has today's entries, and format 1 has [`OldEntry`].
-
-#![expect(clippy::disallowed_methods, reason = "handles the keys of all features")]
+//! A file begins with the line `postern journal 1` or `postern journal 2`, and a commit number (8 bytes). As today,
+//! each commit then has two frames: its entry, and the sealed hash of the file so far. There are neither checkpoints
+//! nor sync marks. Format 2 has today's entries, and format 1 has [`OldEntry`].
 
 use std::fs::File;
 use std::io::{self, BufRead as _, BufReader, Read as _, Seek as _, SeekFrom};
@@ -102,8 +100,8 @@ impl Reader {
         entry.map_err(|_| FormatError::Corrupt)
     }
 
-    /// Returns whether the `length` bytes from `offset` contain a whole frame of the size of a sealed hash. Without sync
-    /// marks, only that tells damage to a finished write from a write that was cut short.
+    /// Returns whether the `length` bytes from `offset` contain a whole frame of the size of a sealed hash. Without
+    /// sync marks, only that tells damage to a finished write from a write that was cut short.
     fn has_sealed_hash(&mut self, offset: u64, length: u64) -> io::Result<bool> {
         self.input.seek(SeekFrom::Start(offset))?;
         let mut last_four = u32::MAX;

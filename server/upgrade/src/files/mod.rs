@@ -3,8 +3,8 @@
 //!
 //! | Store version | Backup | Journal |
 //! |---|---|---|
-//! | 3 | [format 1](backup) | [format 1](journal_file) |
-//! | 5 to 8 | today's format, but with no checkpoint in the header, and before version 8 with no number | [format 2](journal_file) |
+//! | 3 | format 1 | format 1 |
+//! | 5 to 8 | today's format, but with no checkpoint in the header, and before version 8 with no number | format 2 |
 //! | 9 and later | today's format | today's format |
 //!
 //! All versions seal their hashes in the same way. Before version 9 the files do not say which history they belong to,
