@@ -14,6 +14,7 @@ use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::factor::{passkey, totp};
 use postern_core::model::{
     ApiKey, ApiKeyId, ApiKeyRecord, EmailAddress, FactorKind, Network, Secret, SubjectId, Timestamp, User,
+    old_api_users,
 };
 use postern_core::port::{IndexRange, Key, Order};
 use postern_core::seal::LookupKey;
@@ -155,7 +156,7 @@ pub(super) fn backoff(api_key_hash: &str) -> RecordKey<String> {
 
 /// Returns the store key of a user record. `slot` is the keyed hash of the user's UUID.
 pub(super) fn user(api_key: &ApiKeyRecord, kind: UserKind, slot: &str) -> RecordKey<User> {
-    RecordKey::new(slot, kind.record_name(api_key), kind.max_bytes())
+    RecordKey::new(slot, kind.record_name(api_key), kind.max_bytes()).with_fallback(old_api_users::decode)
 }
 
 /// Returns the store key that counts a user's failed attempts.

@@ -3,7 +3,6 @@
 #![expect(clippy::disallowed_methods, reason = "defines the constructors of keys")]
 
 use std::fmt;
-use std::marker::PhantomData;
 
 use derive_more::Deref;
 
@@ -23,8 +22,10 @@ pub struct RecordKey<T> {
     #[deref]
     key: Key,
     max_bytes: usize,
-    value_type: PhantomData<fn(T) -> T>,
+    fallback: Option<Decoder<T>>,
 }
+
+type Decoder<T> = fn(&[u8]) -> Option<T>;
 
 impl<T> RecordKey<T> {
     /// Creates the key of a record from its slot and its name, as [`Key::new`] does.
@@ -44,7 +45,19 @@ impl<T> RecordKey<T> {
 
     /// Declares that `key` holds a `T`.
     pub const fn of(key: Key, max_bytes: usize) -> Self {
-        Self { key, max_bytes, value_type: PhantomData }
+        Self { key, max_bytes, fallback: None }
+    }
+
+    /// Adds a decoder for the decrypted values that do not decode as a `T`. It is for records that no upgrade can
+    /// rewrite.
+    #[must_use]
+    pub const fn with_fallback(mut self, decode: Decoder<T>) -> Self {
+        self.fallback = Some(decode);
+        self
+    }
+
+    pub(super) const fn fallback(&self) -> Option<Decoder<T>> {
+        self.fallback
     }
 
     /// Returns the maximum size of the encoded value in bytes. Encryption adds another 45 bytes.
@@ -63,7 +76,7 @@ impl<T> RecordKey<T> {
 
 impl<T> Clone for RecordKey<T> {
     fn clone(&self) -> Self {
-        Self::of(self.untyped(), self.max_bytes)
+        Self { key: self.untyped(), ..*self }
     }
 }
 

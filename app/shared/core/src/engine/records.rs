@@ -237,7 +237,10 @@ impl Records {
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn open<T: DeserializeOwned>(&self, key: &RecordKey<T>, sealed: &[u8]) -> Result<T, InternalError> {
-        open(&self.sealer, key, sealed)
+        open(&self.sealer, key, sealed).or_else(|error| match key.fallback() {
+            Some(decode) => decode(&decrypt(&self.sealer, key, sealed)?).ok_or(error),
+            None => Err(error),
+        })
     }
 
     /// Decrypts and decodes a scan result. Returns `None` if it is not a record or is corrupt. Corruption is logged.

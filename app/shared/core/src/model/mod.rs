@@ -20,6 +20,7 @@ pub mod host;
 mod id;
 mod invitation;
 mod language;
+pub mod old_api_users;
 mod organisation;
 mod passkey_error;
 pub mod pasted_text;

@@ -145,6 +145,7 @@ pub struct User {
 
 /// Data specific to an API key's user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)] // Leaves a record in another form to `old_api_users`.
 pub struct Subject {
     /// The user id exposed to the service.
     pub id: SubjectId,

@@ -328,7 +328,7 @@ pub struct AuditEvent {
     pub subject: Option<AuditSubject>,
     /// The lower-case name of an application, or its host if it is in the rules file.
     pub application: Option<String>,
-    /// The id of the application. Events that version 0.1.0 wrote have only the application's name.
+    /// The id of the application, if that is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub application_id: Option<String>,
     /// The kind of factor that was used or changed.

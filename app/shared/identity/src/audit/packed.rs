@@ -1,4 +1,8 @@
 //! The stored form of an event: positional MessagePack with binary ids.
+//!
+//! Events are hashed, so no upgrade can rewrite them, and this module reads every form that was ever stored. Events
+//! from before 0.2.0 have no `application_id`, and those from before 0.3.0 have no `values`. Before 0.3.0, the chain of
+//! `Class::Changes` also took the events of `Class::SelfService`.
 
 use data_encoding::HEXLOWER;
 use postern_core::engine::InternalError;
@@ -190,6 +194,21 @@ mod tests {
 
         for event in [bare, full, about_actor, declared] {
             assert_eq!(PackedEvent::new(event.clone()).expect("a valid event").unpack(), Some(event));
+        }
+    }
+
+    #[test]
+    fn event_without_the_newest_fields_is_read() {
+        let event = AuditEvent::sample(Action::SignedIn, 1);
+        let packed = PackedEvent::new(event.clone()).expect("a valid event");
+
+        // The array's length is its third byte, and each of its last two fields takes one byte when it is empty.
+        for missing in [1, 2] {
+            let mut bytes = packed.as_bytes().to_vec();
+            bytes[2] -= missing;
+            bytes.truncate(bytes.len() - usize::from(missing));
+
+            assert_eq!(PackedEvent(bytes.into()).unpack().as_ref(), Some(&event));
         }
     }
 }
