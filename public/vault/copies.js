@@ -64,7 +64,7 @@ async function run(mode, fn) {
 /** @param {IDBOpenDBRequest} opening @param {number} oldVersion 0 for a new database */
 function upgrade({ result: database, transaction }, oldVersion) {
   if (oldVersion === 0) database.createObjectStore(STORE);
-  // Up to Postern 0.5.0, this record held passkeys with their wrapped vault secrets.
+  // In version 1 of the database, this record holds passkeys with their wrapped vault secrets.
   if (oldVersion === 1) transaction?.objectStore(STORE).delete("keys");
 }
 

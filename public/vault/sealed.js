@@ -48,7 +48,7 @@ const MAX_JSON = Math.floor(((MAX_BLOB - PREFIX.length) * 3) / 4) - MIN_BYTES;
  * that an entry with a long note can still be pinned, counted up or trashed later.
  *
  * No real entry needs all the digits of `rev`, and the spare ones leave room for the day on which the entry is trashed.
- * That property has the short name `del`, so that it also fits beside the longest notes that version 0.6.0 allowed.
+ * That property has the short name `del`, so that it fits into those digits even beside the longest note.
  */
 const LONGEST = { id: "0".repeat(36), rev: Number.MAX_SAFE_INTEGER, counter: Number.MAX_SAFE_INTEGER, pinned: true };
 

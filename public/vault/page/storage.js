@@ -49,5 +49,5 @@ export const cookie = {
   },
 };
 
-// Remove the unencrypted vault secret that versions up to 0.5.0 stored under this name.
+// A tab that has stayed open may still hold an unencrypted vault secret under this name.
 attempt(() => sessionStorage.removeItem(PREFIX));

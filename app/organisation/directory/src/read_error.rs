@@ -47,8 +47,6 @@ pub enum ReadErrorKind {
     /// An answer could not be parsed.
     MalformedAnswer,
     /// The server has refused a request for another reason.
-    // Runs that were stored by version 0.3.0 can contain the kind `primary-group`.
-    #[serde(alias = "primary-group")]
     Refused,
     /// The setting `ldap.id_attribute` has changed. Existing accounts were linked to their entries by a different
     /// attribute.

@@ -80,7 +80,6 @@ pub struct ChangeCounts {
     pub update: usize,
     pub enable: usize,
     pub create: usize,
-    #[serde(default)]
     pub login_name: usize,
 }
 
@@ -267,7 +266,6 @@ pub enum EntryProblemKind {
     /// The entry's display name is invalid, and is ignored.
     InvalidName,
     /// Another entry has the same user name, so the account cannot use that name over RADIUS.
-    #[serde(alias = "different-user-name")]
     LoginNameUnavailable,
     /// A lock or a date in the entry is ambiguous or malformed, so the person counts as disabled.
     UnclearExpiry,

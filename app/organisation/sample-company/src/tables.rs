@@ -10,8 +10,6 @@ use postern_core::model::{EmailAddress, GroupId, GroupName, Timestamp, UserId, U
 use postern_core::port::{IndexRange, Key, Order};
 use serde::{Deserialize, Serialize};
 
-use super::company::EMPLOYEE_PROFILE;
-
 const RECORDS: &str = "sample-record";
 
 #[derive(Serialize, Deserialize)]
@@ -32,14 +30,11 @@ pub(super) struct Company {
     /// The employee of the first visitor.
     pub employee: UserId,
     /// The employees that were added for later visitors, in their order.
-    #[serde(default)]
     pub added_employees: Vec<UserId>,
     /// The index in [`Self::employees`] of the employee for the next visitor. That employee may not have been created
     /// yet.
-    #[serde(default)]
     pub next_employee: usize,
     /// The groups that a new employee joins.
-    #[serde(default = "usual_groups")]
     pub employee_groups: Vec<GroupName>,
     /// The id of each application, by its slug.
     pub applications: BTreeMap<String, String>,
@@ -54,10 +49,6 @@ impl Company {
     pub fn is_employee(&self, account: UserId) -> bool {
         self.employees().any(|id| id == account)
     }
-}
-
-fn usual_groups() -> Vec<GroupName> {
-    EMPLOYEE_PROFILE.groups().iter().filter_map(|name| name.parse().ok()).collect()
 }
 
 /// Something that was created for the sample company, and that a reset removes.

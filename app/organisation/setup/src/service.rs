@@ -39,7 +39,6 @@ pub struct Setup {
 pub struct AdministratorDetails {
     pub(super) name: String,
     pub(super) address: EmailAddress,
-    #[serde(default)]
     pub(super) chosen_user_name: Option<UserName>,
 }
 

@@ -20,7 +20,6 @@ const CONTEXT: &str = "postern quorum drill v1";
 pub struct Drill {
     pub prefix: String,
     /// What the secret is for, according to whoever set up the drill. May be empty.
-    #[serde(default)]
     pub purpose: String,
     pub threshold: u8,
     pub custodians: Vec<DrillCustodian>,

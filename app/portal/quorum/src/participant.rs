@@ -19,8 +19,7 @@ pub struct Participant {
     /// The account's email address, or `None` if the address is not verified.
     pub address: Option<EmailAddress>,
     sign_in_epoch: Option<u64>,
-    /// The browser session in which the account takes part. `None` in records from before Postern 0.8.0.
-    #[serde(default)]
+    /// The browser session in which the account takes part. `None` if that is unknown.
     pub(crate) session: Option<SessionHandle>,
 }
 

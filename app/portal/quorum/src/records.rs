@@ -46,26 +46,21 @@ pub(super) struct Session {
     /// The public key with which the submitted shares are encrypted. Only the requester has the private key.
     pub public_key: String,
     pub reason: String,
-    /// The account that started the session. `None` for an anonymous requester, and in records from Postern 0.2.0.
-    #[serde(default)]
+    /// The account that started the session. `None` for an anonymous requester.
     pub requester: Option<Participant>,
     /// The proposal to replace the shares with new ones. `None` if the session requests TOTP codes.
     pub redeal: Option<Redeal>,
-    /// When the session was created. `None` in records from Postern 0.2.0, which did not store the time.
-    #[serde(default)]
-    pub started_at: Option<Timestamp>,
+    /// When the session was created.
+    pub started_at: Timestamp,
     pub expires_at: Timestamp,
     /// The requester's own share first, then the others in the order of submission.
     shares: Vec<StoredShare>,
     pub waiting: Vec<WaitingShare>,
     /// The sender of each discarded share, and the reason why it was discarded, newest last.
-    #[serde(default)]
     rejected: Vec<(Responder, DropReason)>,
-    #[serde(default)]
     declines: Declines,
     /// A keyed hash of the IP network named in the last audit event about a code. Further requests for a code from the
     /// same network add no audit event.
-    #[serde(default)]
     pub audited_network: Option<String>,
     /// Hashes of the shares that proved to be forged, newest last. These shares are refused if submitted again.
     forged: Vec<Fingerprint>,
@@ -73,7 +68,6 @@ pub(super) struct Session {
     pub search_failed: bool,
     /// The share indexes of the custodians who approved replacing the shares. The audit log needs this list after the
     /// submitted shares have been deleted.
-    #[serde(default)]
     discarded_indexes: Vec<u8>,
 }
 
@@ -114,7 +108,6 @@ struct StoredShare {
     fingerprint: Fingerprint,
     /// A keyed hash of the IP network from which the share was submitted.
     network: String,
-    #[serde(default)]
     responder: Responder,
     /// Whether the share has proved genuine by helping to reconstruct the secret.
     verified: bool,
@@ -125,7 +118,6 @@ struct StoredShare {
 pub(super) struct WaitingShare {
     /// A keyed hash of the IP network from which the share was submitted.
     network: String,
-    #[serde(default)]
     responder: Responder,
     encrypted: ByteBuf,
 }
@@ -162,7 +154,7 @@ impl Session {
             reason,
             requester: None,
             redeal: None,
-            started_at: Some(validity.start),
+            started_at: validity.start,
             expires_at: validity.end,
             shares: vec![encrypt_share(recipient, share, sender)?],
             waiting: Vec::new(),

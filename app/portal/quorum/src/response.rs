@@ -15,12 +15,10 @@ pub struct Responder {
     /// The verified email address of the person's account. `None` if they were not signed in, or have not verified
     /// their address.
     pub address: Option<EmailAddress>,
-    /// When the person responded. `None` for a share that was submitted before Postern 0.7.0.
+    /// When the person responded, if that is known.
     pub at: Option<Timestamp>,
-    #[serde(default)]
     pub(crate) account: Option<UserId>,
     /// A keyed hash of the cookie that identifies the person's browser.
-    #[serde(default)]
     pub(crate) browser: Option<String>,
 }
 
@@ -30,9 +28,7 @@ impl Responder {
         if let (Some(own), Some(other)) = (self.account, other.account) {
             return own == other;
         }
-        // Responses from before Postern 0.8.0 have only an address.
-        (self.browser.is_some() && self.browser == other.browser)
-            || (self.address.is_some() && self.address == other.address)
+        self.browser.is_some() && self.browser == other.browser
     }
 
     /// Returns whether there is nothing by which to recognise the person again.

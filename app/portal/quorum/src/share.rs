@@ -44,7 +44,6 @@ pub struct Group {
     pub commitment: [u8; 32],
     /// A label that says what the secret is for. May be empty. A requester cannot fake the label, because a session
     /// accepts the other custodians' shares only if they have the same label as the requester's share.
-    #[serde(default)]
     pub purpose: String,
 }
 

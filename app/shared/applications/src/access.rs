@@ -274,7 +274,6 @@ impl AccessVerdict {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApplicationVerdict {
     /// The id of the application.
-    #[serde(default)]
     pub id: String,
     /// The name to show, such as `Wiki` or `wiki.example.org`.
     pub name: String,
@@ -284,10 +283,8 @@ pub struct ApplicationVerdict {
     /// The URL at which people open the application. It can be null only for RADIUS or a shared account.
     pub url: Option<String>,
     /// Whether the application verifies codes over RADIUS. Such an application cannot be opened in a browser.
-    #[serde(default)]
     pub uses_radius: bool,
     /// Whether the application is a shared account, whose code people get from Postern. `url` is then the other site.
-    #[serde(default)]
     pub is_shared_account: bool,
     /// Whether the account can open `url` or, if the application uses RADIUS, sign in to it.
     pub access: AccessVerdict,

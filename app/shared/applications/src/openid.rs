@@ -11,7 +11,7 @@ use url::{Host, Position, Url};
 
 use crate::algorithm::Algorithm;
 use crate::recipe::RecipeChoice;
-use crate::scope::{Scope, Scopes};
+use crate::scope::Scopes;
 
 pub(super) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
 
@@ -46,9 +46,7 @@ pub struct OpenIdConnection {
     pub algorithm: Algorithm,
     /// The scopes that the application always gets, even if it does not request them.
     pub scopes: Scopes,
-    /// The scopes that can be granted in addition to `openid`. Applications that were stored by version 0.6.0 or
-    /// earlier lack this field, and are allowed every scope.
-    #[serde(default = "Scope::optional")]
+    /// The scopes that can be granted in addition to `openid`.
     pub allowed_scopes: Scopes,
     /// How long a refresh token works after its last use.
     pub refresh_lifetime: Duration,
@@ -215,6 +213,7 @@ fn is_private(host: &Host<&str>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scope::Scope;
 
     fn allows(secret: Option<&str>, registered: &str, uri: &str) -> bool {
         assert!(is_redirect_uri(registered, false), "{registered}");

@@ -11,7 +11,7 @@ use crate::rules::Requirement;
 use postern_core::model::GroupName;
 use serde::{Deserialize, Serialize};
 
-use crate::scope::{Scope, Scopes};
+use crate::scope::Scopes;
 
 /// How many restrictions an application keeps. Beyond this number, the oldest restriction is dropped, and every grant
 /// that is older than it becomes invalid.
@@ -27,7 +27,6 @@ pub struct Restriction<G = GroupName> {
     /// How long refresh tokens could last.
     pub refresh_lifetime: Duration,
     /// The scopes besides `openid` that tokens could have.
-    #[serde(default = "Scope::optional")]
     pub allowed_scopes: Scopes,
     /// The redirect URIs that the change removed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

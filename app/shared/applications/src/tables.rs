@@ -25,14 +25,12 @@ pub struct RefusedRequest {
     /// When the request was refused or the logout failed.
     pub at: Timestamp,
     /// The user name of the account that was refused. `None` if the request itself was at fault.
-    #[serde(default)]
     pub account: Option<String>,
     /// A machine-readable code for the reason. For OpenID Connect, this is the OAuth error code.
     pub error: String,
     /// The reason, in English.
     pub description: String,
     /// The level that the account did not reach, if that is the reason.
-    #[serde(default)]
     pub level: Option<u8>,
     /// The value that was refused, such as a path or a redirect URI. This is untrusted input.
     pub value: Option<String>,
@@ -49,7 +47,6 @@ pub(super) struct DeclaredApplication {
     /// A keyed hash of all settings.
     pub hash: String,
     /// See [`Catalog::registration`](crate::Catalog::registration).
-    #[serde(default)]
     pub registration: u64,
 }
 

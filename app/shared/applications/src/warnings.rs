@@ -33,7 +33,7 @@ pub enum Warning {
         group: GroupName,
     },
     /// The configuration file or the rules file admits a group that is missing from its `send_groups`, so the
-    /// application is not told of that group. Versions up to 0.3.0 sent the group anyway.
+    /// application is not told of that group.
     UnsentGroup {
         /// The name of the group, as the file gives it.
         group: GroupName,

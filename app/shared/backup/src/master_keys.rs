@@ -23,19 +23,17 @@ const API_KEY_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation
 
 /// The name prefixes of the values that a key rotation and a restore must not try to decrypt. These values are written
 /// without a `RecordKey`. If a prefix is missing from this list, its values are wrongly reported as unreadable.
-const RAW_KINDS: [&str; 15] = [
+const RAW_KINDS: [&str; 13] = [
     // These values are not encrypted.
     "checkpoints",
     "data-loss",
     "deletions",
-    "emptied", // Written up to 0.3.0.
     "instance",
     "master-keys",
     "probe",
     "quorum-over",
     "rebuild-needed",
     "restored",
-    "rotated", // Written up to 0.3.0.
     "version",
     // These values are re-encrypted when the store is opened.
     "canary",

@@ -231,24 +231,6 @@ fn stored_ceremonies_accept_the_registered_key_and_reject_a_forged_signature() {
 }
 
 #[test]
-fn ceremony_that_0_3_0_has_stored_can_be_finished() {
-    let mut authenticator = Authenticator::new(1);
-    let key = register(&rp(), &mut authenticator);
-    let [(_, options), _] = start_both(&rp(), &key);
-    let challenge = json!(options)["publicKey"]["challenge"].clone();
-    let ast = json!({
-        "credentials": [], "policy": "discouraged", "challenge": challenge, "appid": null,
-        "allow_backup_eligible_upgrade": false,
-    });
-
-    for state in [json!({ "SecurityKey": { "ast": ast } }), json!({ "AppId": ast })] {
-        let stored = json!({ "challenge": challenge, "rp": rp(), "app_id": null, "state": state });
-        let ceremony: AuthenticationCeremony = serde_json::from_value(stored).expect("decodes");
-        finish(&(ceremony, options.clone()), &key, &mut authenticator).expect("verifies");
-    }
-}
-
-#[test]
 fn backup_eligibility_can_be_gained_but_not_lost() {
     let mut authenticator = Authenticator::new(1);
     let key = register(&rp(), &mut authenticator);

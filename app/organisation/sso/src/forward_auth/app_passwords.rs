@@ -130,10 +130,10 @@ impl ForwardAuth {
                     return Err(Refusal::TooManyCredentials.into());
                 }
 
-                let mut password = AppPassword::new(&value, name.clone(), effects.now);
+                let created_by = Membership { address, groups: account.organisation.groups.clone() };
+                let mut password = AppPassword::new(&value, name.clone(), created_by, effects.now);
                 password.levels.clone_from(&levels);
                 password.applications.clone_from(&applications);
-                password.created_by = Some(Membership { address, groups: account.organisation.groups.clone() });
                 password.expires_at = access.ttl.map(|ttl| effects.now + ttl);
                 passwords.push(password);
 
@@ -245,13 +245,13 @@ impl ForwardAuth {
 
         // A wildcard password must not open hosts that the account could not reach when the password was created. The
         // owner never chose those hosts, even if a new group or address admits the account to them now.
-        if let (HostPattern::Wildcard(_), Some(creator)) = (&pattern, &password.created_by) {
+        if matches!(pattern, HostPattern::Wildcard(_)) {
             let admits = |address: &EmailAddress, ids: &[GroupId]| {
                 let candidate = Candidate { id: value.user, address, groups: &groups.names(ids) };
                 let mut rules = requirements.iter().map(|requirement| requirement.for_account(candidate));
                 rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
             };
-            if !admits(&creator.address, &creator.groups)
+            if !admits(&password.created_by.address, &password.created_by.groups)
                 && address_of(&user)?.is_some_and(|address| admits(&address, &account.organisation.groups))
             {
                 return Ok(None);
@@ -311,12 +311,9 @@ impl ForwardAuth {
     ) -> Result<(), InternalError> {
         let mut tx = self.identity.backend.begin();
         let mut edit = self.identity.editor.edit_of(value.user, user, tx.now);
-        let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
+        let Some(account) = &mut edit.user.account else { return Ok(()) };
         if let Some(password) = account.organisation.app_passwords.iter_mut().find(|password| password.id == value.id) {
             password.last_use = Some(LastUse { at: tx.now, network: network.to_string() });
-            password
-                .created_by
-                .get_or_insert_with(|| Membership { address, groups: account.organisation.groups.clone() });
         }
         tx.expect(&tables::user(value.user), Expect::Revision(revision));
         self.identity.editor.save_without_refusal(&mut tx, edit).await?;

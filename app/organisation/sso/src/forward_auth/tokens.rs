@@ -52,7 +52,6 @@ pub struct CookieClaims {
     pub level: Level,
     pub issued_at: Timestamp,
     /// The session's generation when the cookie was issued.
-    #[serde(default)]
     pub generation: u32,
 }
 
@@ -129,7 +128,6 @@ pub struct Grant {
     pub cookie: GateCookie,
     pub return_to: String,
     /// Whether the browser redeems the code in the background, and so is not sent on to `return_to`.
-    #[serde(default)]
     pub is_prefetch: bool,
 }
 

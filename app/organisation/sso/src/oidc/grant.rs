@@ -60,10 +60,8 @@ pub(super) struct Grant {
     /// The version (epoch) of the application's settings when the grant was authorised, or when a periodic check last
     /// found it valid. The grant must meet all stricter settings that the application has had since. An
     /// application in a file has no epochs, so this is its [registration](Catalog::registration) instead.
-    #[serde(default)]
     pub application_epoch: u64,
-    /// The redirect URI of the authorization request. `None` in grants that 0.3.0 or an earlier release stored.
-    #[serde(default)]
+    /// The redirect URI of the authorization request. `None` if only its hash in `code` is known.
     pub requested_uri: Option<String>,
     pub authentication: Authentication,
     pub scopes: Scopes,
@@ -83,7 +81,6 @@ pub(super) struct Grant {
     /// Whether the application accepts back-channel logouts. If so, the grant is kept after its tokens expire, until
     /// its logout has been queued. The application's own session outlives the tokens, and some applications can end
     /// that session only if they are sent the grant's `sid`.
-    #[serde(default)]
     pub awaits_logout: bool,
 }
 
@@ -286,8 +283,8 @@ impl Grant {
         let mut removals = restrictions.iter().map(|restriction| &restriction.removed_redirect_uris);
 
         let Some(uri) = &self.requested_uri else {
-            // A grant from an older release stores only a hash of its redirect URI, so compare hashes. A native program
-            // may have chosen its own port, which changes the hash, so any application with a loopback URI passes too.
+            // A native program may have chosen its own port, which changes the hash, so any application with a loopback
+            // URI passes too.
             let has_same_hash = connection.redirect_uris.iter().any(|uri| Hash::of(uri) == self.code.redirect_uri);
             return (has_same_hash || connection.has_loopback_redirect_uri()) && removals.all(Vec::is_empty);
         };

@@ -35,7 +35,7 @@ struct Server {
     /// Always `up`.
     status: ServiceStatus,
     /// The version of Postern.
-    #[schema(example = "0.4.0")]
+    #[schema(example = "1.2.3")]
     version: &'static str,
     /// The time on the server.
     #[schema(value_type = String, format = DateTime, example = "2026-11-22T06:00:00Z")]

@@ -208,7 +208,7 @@ impl Quorum {
         match self.retired_by(session.group.set_id()).await? {
             Some(replacement) if replacement == *id => Ok(session),
             Some(_) => Err(QuorumRefusal::Retired.into()),
-            None if session.started_at.is_some_and(|at| at.is_ahead_of(now)) => Err(QuorumRefusal::SessionEnded.into()),
+            None if session.started_at.is_ahead_of(now) => Err(QuorumRefusal::SessionEnded.into()),
             // The store keeps a replacement that was interrupted after creating its shares.
             None if now >= session.expires_at => Err(QuorumRefusal::SessionEnded.into()),
             None => self.check_requester(&session).await.map(|()| session),

@@ -22,7 +22,6 @@ pub struct AttackLog(HashMap<FactorKind, FactorLog>);
 
 /// What is stored about the method of one kind that the visitor has used last.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub struct FactorLog {
     factor: Option<FactorId>,
     pub latest: Option<Answer>,

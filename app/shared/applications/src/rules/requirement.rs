@@ -29,7 +29,6 @@ pub struct Requirement<G = GroupName> {
     pub members: Vec<Member<G>>,
     /// Whether an app password is accepted where level 3 is required. Otherwise an app password reaches at most level
     /// 2, because it can be copied.
-    #[serde(default)]
     pub allows_app_passwords: bool,
     /// The requirement that applies instead to accounts that are not among the `members`. If `None`, those accounts are
     /// refused. The requirements that are chained in this way are called *alternatives*.

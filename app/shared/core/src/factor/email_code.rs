@@ -91,7 +91,6 @@ pub struct PendingEmailCode {
     pub address: EmailAddress,
     /// The address as it is spelled in the account, if there is an account. The code is sent to this spelling instead
     /// of the typed one.
-    #[serde(default)]
     pub stored_spelling: Option<EmailAddress>,
     /// A keyed hash of requester, purpose and code.
     #[serde(with = "crate::model::secret::bytes")]

@@ -44,7 +44,6 @@ pub struct Account {
     pub accepted_invitation: Option<Box<PendingInvitation>>,
     /// The period in which the account can add its first second factor, and its first passkey, without an
     /// administrator.
-    #[serde(default)]
     pub enrolment_window: EnrolmentWindow,
     /// When the setting `require_second_factor` was switched on, if the account had no second factor at that time. The
     /// account then has 7 days to add one. Unlike an enrolment window, this period does not let a passkey skip
@@ -62,9 +61,8 @@ pub struct Account {
     pub created_at: Timestamp,
     /// When the last sign-in took place; initially the time of creation.
     pub last_sign_in: Timestamp,
-    /// When the account was last used, which is when its record was last written. `None` in records from version 0.1.0.
-    #[serde(default)]
-    pub last_active_at: Option<Timestamp>,
+    /// When the account was last used, which is when its record was last written.
+    pub last_active_at: Timestamp,
     /// The language of the account's pages and emails.
     pub language: Language,
     /// The highest assurance level the account has reached, unless the owner lowered it.
@@ -96,9 +94,7 @@ pub struct Account {
     /// Browsers that signed in before, the least recently seen first.
     #[serde(rename = "devices")]
     browsers: Vec<BrowserId>,
-    /// The account's data for single sign-on, the directory and the admin console. When it is serialised, its fields
-    /// are stored directly among the account's own.
-    #[serde(flatten)]
+    /// The account's data for single sign-on, the directory and the admin console.
     pub organisation: OrganisationData,
 }
 
@@ -124,7 +120,6 @@ pub struct RecoveryLink {
     /// When the link was issued.
     pub issued_at: Timestamp,
     /// Who issued the link. `None` if the issuer has no account, as on the command line.
-    #[serde(default)]
     pub issuer: Option<Issuer>,
 }
 
@@ -150,7 +145,7 @@ impl Account {
             address_history: Vec::new(),
             created_at: now,
             last_sign_in: now,
-            last_active_at: Some(now),
+            last_active_at: now,
             language,
             required_level: FactorLevel::Mail,
             has_had_second_factor: false,

@@ -35,7 +35,7 @@ pub enum AddressError {
 
 impl EmailAddress {
     /// Parses an address that is already stored, or that is only used to look up a stored one. Unlike `parse`, this
-    /// accepts `=?` in the local part, because version 0.5.0 allowed such addresses to be stored.
+    /// accepts `=?` in the local part, because an account may already have such an address.
     ///
     /// # Errors
     /// Fails if the text is not an address.

@@ -149,7 +149,6 @@ pub struct ApiKeyRecord {
     pub key: ApiKey,
     /// The name that the owner gave the key. Only keys that were created by a signed-in account have a name, and a
     /// rotation passes it on to the new key.
-    #[serde(default)]
     pub name: Option<String>,
     /// The owner: the email address that requested the key, or to which it was handed over.
     pub address: EmailAddress,
@@ -169,15 +168,12 @@ pub struct ApiKeyRecord {
     pub owner_ends_at: Option<Timestamp>,
     /// Why the key is suspended, if it is. It stays suspended until somebody resumes it, even if the owner's account is
     /// enabled again.
-    #[serde(default)]
     pub suspended_by: Option<SuspensionCause>,
     /// The account that is responsible for the key: the account that had, or had reserved, the owner's email address.
     /// It is recorded when the key is requested. It is updated when a secret is issued, when the key is kept after a
     /// review, and when the key is handed over.
-    #[serde(default)]
     pub issuer: Option<Issuer>,
     /// Whether the key was handed over from a former owner, who still knows its secret.
-    #[serde(default)]
     pub is_handed_over: bool,
     /// Set once API key rotation starts. The old key is then accepted only to finish the rotation.
     pub rotated: Option<OutgoingRotation>,
@@ -187,14 +183,11 @@ pub struct ApiKeyRecord {
     /// The settings of this API key.
     pub options: ApiKeyOptions,
     /// Set while the key may send email codes.
-    #[serde(default)]
     pub email_permission: Option<EmailPermission>,
     /// The [email scope](Self::email_scope) of the key that this one has replaced, so that a rotation does not reset
     /// the limits on emails.
-    #[serde(default)]
     pub inherited_email_scope: Option<ApiKeyId>,
     /// A counter that is incremented to invalidate all of the key's pending email codes.
-    #[serde(default)]
     pub code_generation: u64,
 }
 
@@ -432,7 +425,6 @@ pub struct OutgoingRotation {
     pub target: Option<RotationTarget>,
     /// Whether an operator can move the users back to the old key with a command, which needs the old secret. This is
     /// `false` if the rotation was itself started with a command.
-    #[serde(default)]
     pub is_reversible: bool,
 }
 
@@ -496,19 +488,6 @@ mod tests {
         for bad in ["", "ab", &" ".repeat(513), &"ab".repeat(21), &"zz".repeat(20)] {
             assert_eq!(bad.parse::<ApiKey>(), Err(IdError), "{bad}");
         }
-    }
-
-    #[test]
-    fn suspended_api_key_of_version_0_1_0_stays_suspended() {
-        let address = "ada@example.org".parse().expect("an address");
-        let api_key = ApiKeyRecord::new([1; 16].into(), [2; 20].into(), address, Timestamp::from_secs(1_000));
-        let mut record = serde_json::to_value(api_key).expect("JSON");
-        let fields = record.as_object_mut().expect("a record");
-        fields.retain(|name, _| !["suspended_by", "issuer", "name", "is_handed_over"].contains(&name.as_str()));
-        fields.insert("is_suspended".to_owned(), true.into());
-
-        let api_key: ApiKeyRecord = serde_json::from_value(record).expect("a readable record");
-        assert!(api_key.is_owner_disabled && api_key.suspended_by.is_none() && api_key.issuer.is_none());
     }
 
     #[test]

@@ -54,7 +54,7 @@ pub struct Issuer {
     pub account: UserId,
     /// The account's change number at the time of issuing.
     pub change: ChangeNumber,
-    /// The admin token that was used, if any. Version 0.2.0 did not record it.
+    /// The admin token that was used, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub token: Option<AdminTokenId>,
 }

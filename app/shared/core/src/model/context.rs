@@ -31,7 +31,6 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pending: Option<PendingSignIn>,
     /// The [generation](super::SessionOrigin::generation) of the session for which this id was issued.
-    #[serde(default)]
     pub generation: u32,
     /// Whether the session stays signed in. In a visitor's session, this is the choice for the sign-in that is under
     /// way.

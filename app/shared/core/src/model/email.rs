@@ -8,12 +8,10 @@ use super::{ApiKeyId, EmailAddress, Secret, SessionHandle, SubjectId, Timestamp}
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Email {
     /// What the email is for.
-    #[serde(default)]
     pub kind: EmailKind,
     /// The recipient.
     pub to: EmailAddress,
     /// Where replies go, if not to the sender.
-    #[serde(default)]
     pub reply_to: Option<EmailAddress>,
     /// The subject line. Secret because it can contain a code.
     pub subject: Secret<String>,
@@ -28,10 +26,8 @@ pub struct Email {
     /// The session that triggered the email, if any.
     pub requested_by: Option<SessionHandle>,
     /// When the session in `requested_by` expires, if known. The demo deletes the email from its inbox by that time.
-    #[serde(default)]
     pub session_expires_at: Option<Timestamp>,
     /// The call of the MFA API that triggered the email, if any.
-    #[serde(default)]
     pub service_request: Option<Box<ServiceRequest>>,
 }
 

@@ -13,7 +13,6 @@ pub struct EmailPermission {
     pub per_day: u32,
     /// Whether the service may ask for a code in the response, to deliver it itself. Whoever has the key's secret can
     /// then get a valid code for any address.
-    #[serde(default)]
     pub returns_codes: bool,
 }
 

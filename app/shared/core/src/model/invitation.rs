@@ -24,13 +24,10 @@ pub struct PendingInvitation {
     pub resent_by: Option<Issuer>,
     /// The random bytes in the most recently emailed invitation link. If `None`, no link works, and the invitation can
     /// be accepted only by signing in with an email code.
-    #[serde(default)]
     pub link_nonce: Option<[u8; 16]>,
     /// Whether the mail server rejected the most recent invitation email.
-    #[serde(default)]
     pub is_rejected: bool,
     /// Whether the account was created from the directory, and its invitation has never been sent.
-    #[serde(default)]
     pub is_unsent: bool,
 }
 

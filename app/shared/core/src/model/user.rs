@@ -93,7 +93,6 @@ pub struct SessionOrigin {
     ///
     /// The session gets a new id just after it gains privileges. The counter ensures that a stolen copy of the old
     /// cookie cannot use the new privileges in the moment before that.
-    #[serde(default)]
     pub generation: u32,
     /// The hashed session id of the current generation. Forward auth never sees the session cookie, and uses this to
     /// extend the lifetime of the session's record.
@@ -101,7 +100,6 @@ pub struct SessionOrigin {
     pub id: Option<HashedSessionId>,
     /// The generation at sign-in, or at the last time that this session ended all other sessions. Gate cookies from
     /// earlier generations are invalid.
-    #[serde(default)]
     pub first_generation: u32,
     /// How often the session has verified factors within the current hour, for rate limiting. All other actions are
     /// counted for the account as a whole.

@@ -103,12 +103,4 @@ mod tests {
         let state = (1..=60).fold(Settling::at(START), |state, step| state.advance(MINUTE, START + TOLERANCE * step));
         assert_eq!(state.time(), START + MINUTE * 120);
     }
-
-    #[test]
-    fn record_of_an_earlier_release_with_a_jump_in_progress_is_read() {
-        let duration = serde_json::json!({ "secs": 3_600, "nanos": 0 });
-        let jump = serde_json::json!({ "is_forward": true, "distance": duration, "age": duration });
-        let stored = rmp_serde::to_vec_named(&serde_json::json!({ "time": START, "jump": jump })).expect("a record");
-        assert_eq!(rmp_serde::from_slice(&stored).ok(), Some(Settling::at(START)));
-    }
 }

@@ -119,7 +119,7 @@ impl AccountEditor {
                 account.organisation.last_accesses.record(application_id, tx.now);
             }
 
-            account.last_active_at = Some(tx.time_bounds().latest);
+            account.last_active_at = tx.time_bounds().latest;
             expires_at = None;
             let timeouts = self.backend.settings.session_timeouts;
             user.sessions.retain(|session| session.origin.as_ref().is_some_and(|it| timeouts.is_live(it, tx.now)));

@@ -49,7 +49,6 @@ pub struct EmailRecord {
     pub at: Timestamp,
     /// Set if this email is an invitation that the mail server rejected, and the server has since accepted another
     /// email to the account.
-    #[serde(default)]
     pub is_outdated: bool,
 }
 
@@ -76,16 +75,12 @@ pub struct FollowUp {
     pub ends_grants: bool,
     /// Each pair is an existing session and a factor that the session has just verified for the first time. If that
     /// factor is removed later, the session's OpenID Connect grants end too.
-    #[serde(default)]
     pub new_proofs: Vec<(SessionHandle, FactorId)>,
     /// Whether every application is told to end all sessions of the account.
-    #[serde(default)]
     pub logs_out_everywhere: bool,
     /// Whether invitations that the account has sent may have become invalid.
     pub withdraws_invitations: bool,
-    /// The work for the account's API keys. These fields are flattened to stay compatible with jobs that version 0.2.0
-    /// has queued, because migrations do not rewrite queued jobs.
-    #[serde(flatten)]
+    /// The work for the account's API keys.
     pub api_keys: ApiKeyFollowUp,
 }
 
@@ -102,11 +97,9 @@ pub struct ApiKeyFollowUp {
     /// the change are suspended.
     pub restored_since: Option<ChangeNumber>,
     /// Whether the account's end date must be copied to the API keys of its addresses.
-    #[serde(default)]
     pub copies_end_date: bool,
     /// A former address that has just dropped out of the account's history. Its API keys are suspended now, because
     /// disabling the account later would no longer find them.
-    #[serde(default)]
     pub forgotten_address: Option<EmailAddress>,
 }
 
@@ -196,5 +189,5 @@ impl RecoveryTicket {
 
 /// Returns when an account's record was last written.
 pub fn last_written(user: &User) -> Option<Timestamp> {
-    user.account.as_ref().map(|account| account.last_active_at.unwrap_or(account.last_sign_in))
+    user.account.as_ref().map(|account| account.last_active_at)
 }

@@ -44,8 +44,7 @@ pub(super) const COUNTED_DAYS: i64 = 30;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, EnumIter)]
 #[strum(serialize_all = "snake_case")]
 pub(super) enum Class {
-    /// Changes that admins and the directory make. Up to version 0.2.0, this class also held the events of
-    /// [`Self::SelfService`].
+    /// Changes that admins and the directory make.
     Changes,
     /// Everyday use such as sign-ins, and anything else that an account can repeat without a rate limit.
     Activity,
@@ -295,7 +294,6 @@ pub(super) struct Head {
     /// portal had when the events were counted.
     pub days: BTreeMap<i64, DailyCounts>,
     /// The daily counts of the demo's sample events, which are in [`SAMPLE_CHAIN`].
-    #[serde(default)]
     pub sample_days: BTreeMap<i64, DailyCounts>,
     /// Set if the head was once found missing: the time at which it was rebuilt from the remaining segments.
     pub lost_at: Option<Timestamp>,

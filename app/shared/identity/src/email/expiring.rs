@@ -24,8 +24,8 @@ pub(crate) struct ExpiringCredential {
     pub name: String,
     /// The period in which the warning is sent. It ends when the credential expires.
     pub notice_period: Range<Timestamp>,
-    /// When the credential was last used, or `None` if that is unknown.
-    last_used_at: Option<Timestamp>,
+    /// When the credential was last used.
+    last_used_at: Timestamp,
 }
 
 impl ExpiringCredential {
@@ -47,31 +47,27 @@ impl ExpiringCredential {
             kind: ExpiringKind::AppPassword,
             id: *password.id.as_bytes(),
             name: password.name.clone(),
-            notice_period: notice_period(Some(password.created_at), expires_at),
-            last_used_at: Some(last_use.at),
+            notice_period: notice_period(password.created_at, expires_at),
+            last_used_at: last_use.at,
         })
     }
 
     fn of_admin_token(token: &AdminToken) -> Option<Self> {
-        // Version 0.2.0 recorded neither when a token was created nor when it was used, so assume that such a token is
-        // in use.
-        let may_have_been_used = token.last_used_at.is_some() || token.created_at.is_none();
-
-        may_have_been_used.then(|| Self {
+        Some(Self {
             kind: ExpiringKind::AdminToken,
             id: *token.id.as_bytes(),
             name: token.name.clone(),
             notice_period: notice_period(token.created_at, token.expires_at),
-            last_used_at: token.last_used_at,
+            last_used_at: token.last_used_at?,
         })
     }
 
     pub(crate) fn needs_notice(&self, now: Timestamp) -> bool {
-        self.notice_period.contains(&now) && self.last_used_at.is_none_or(|at| now < at + IN_USE_PERIOD)
+        self.notice_period.contains(&now) && now < self.last_used_at + IN_USE_PERIOD
     }
 }
 
-fn notice_period(created_at: Option<Timestamp>, expires_at: Timestamp) -> Range<Timestamp> {
-    let length = created_at.map_or(NOTICE_PERIOD, |at| NOTICE_PERIOD.min(at.until(expires_at) / 4));
+fn notice_period(created_at: Timestamp, expires_at: Timestamp) -> Range<Timestamp> {
+    let length = NOTICE_PERIOD.min(created_at.until(expires_at) / 4);
     expires_at - length..expires_at
 }

@@ -24,7 +24,4 @@ pub(crate) enum EmailJob {
         as_of: Timestamp,
         restored_at: Timestamp,
     },
-    /// A held email that an earlier release put into an ordinary lane. It is never sent, because nobody has verified
-    /// its recipient's address.
-    Held(Box<Self>),
 }

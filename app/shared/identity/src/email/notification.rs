@@ -405,12 +405,10 @@ pub struct ReportEffects {
     /// The names of the factors that are suspended, including recovery codes.
     pub suspended: Vec<String>,
     /// The names of the passkeys that stay usable, but no longer open the admin console.
-    #[serde(default)]
     pub unconfirmed_keys: Vec<String>,
     /// The number of app passwords that are revoked.
     pub app_passwords: usize,
     /// The number of admin tokens that are revoked.
-    #[serde(default)]
     pub admin_tokens: usize,
     /// Whether no usable second factor is left, so that signing in needs a recovery link.
     pub needs_recovery: bool,
@@ -419,11 +417,9 @@ pub struct ReportEffects {
     ///
     /// The report cannot suspend them automatically. Otherwise anybody who can read Ada's email could report one of her
     /// own sign-ins, and so lock her out.
-    #[serde(default)]
     pub signed_in_with: Vec<FactorSummary>,
     /// Whether the reported sign-in used a factor that has since been removed. A thief may remove that factor to hide
     /// that he has added others.
-    #[serde(default)]
     pub used_removed_factor: bool,
 }
 

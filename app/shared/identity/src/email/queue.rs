@@ -313,7 +313,6 @@ impl EmailQueue {
     /// Fails if the job cannot be decrypted.
     pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Email>, InternalError> {
         match self.backend.records.open(&tables::job(), &job.value)? {
-            EmailJob::Held(_) => Ok(None),
             EmailJob::Notification(notification) if job.lease_count == 1 => {
                 self.send_now_or_add_to_digest(notification).await
             }

@@ -34,8 +34,7 @@ pub struct EarlierFactor {
 /// Token payload of a "This wasn't me" link.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ReportTicket {
-    /// The account that the link is about. The field is serialised as `holder`, so that links sent by version 0.1.0
-    /// still work.
+    /// The account that the link is about. Links in people's mailboxes call it `holder`.
     #[serde(rename = "holder")]
     pub user: UserId,
     /// What the notification was about.

@@ -22,8 +22,8 @@ pub(crate) fn job() -> RecordKey<EmailJob> {
     RecordKey::new(SLOT, "email", 32 * KIB)
 }
 
-/// The associated data for encrypting a "This wasn't me" link. It must not change, because links sent by version 0.1.0
-/// are still in people's mailboxes.
+/// The associated data for encrypting a "This wasn't me" link. It must not change, because links that were sent stay
+/// in people's mailboxes.
 pub(super) fn report_ticket() -> RecordKey<ReportTicket> {
     RecordKey::new("letters", "this-was-not-me", KIB)
 }

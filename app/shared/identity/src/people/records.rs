@@ -39,10 +39,9 @@ pub struct PersonRow {
     /// Whether the account has a role in the console.
     pub has_role: bool,
     /// Whether the account has a passkey that is waiting for approval.
-    #[serde(default, rename = "has_unapproved_key")]
+    #[serde(rename = "has_unapproved_key")]
     pub has_waiting_passkey: bool,
     /// Whether the account has a usable authenticator app or hardware token, which signing in over RADIUS needs.
-    #[serde(default)]
     pub has_authenticator: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
@@ -50,7 +49,6 @@ pub struct PersonRow {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invitation_expires_at: Option<Timestamp>,
     /// Whether the mail server has rejected the email with the account's pending invitation.
-    #[serde(default)]
     pub is_rejected: bool,
     /// The admins who sent or resent the account's open invitation. Also includes the [`User::enrolment_issuers`],
     /// whose invitation or recovery link the person has used without adding a factor yet.
@@ -65,11 +63,9 @@ pub struct PersonRow {
     /// rewrite the row.
     pub last_sign_in: Timestamp,
     /// Whether the account is in use although its address was never verified; see [`has_unverified_address`].
-    #[serde(default)]
     pub has_unverified_address: bool,
     /// Whether an admin has to decide about enabling this account again. This is the case if the directory disabled the
     /// account, and the person's directory entry has since been enabled again.
-    #[serde(default)]
     pub has_undecided_return: bool,
     /// The directory entry to which the account is linked. Unlike the other fields, its texts are not converted to
     /// lower case.

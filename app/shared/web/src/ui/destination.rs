@@ -51,7 +51,6 @@ pub struct PendingAuthorization {
     pub requested_at: Timestamp,
     /// Whether the user has chosen an account, as `prompt=select_account` requires. They do so either on the page that
     /// asks them, or by signing in.
-    #[serde(default)]
     pub is_account_selected: bool,
 }
 

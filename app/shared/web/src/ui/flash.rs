@@ -98,7 +98,6 @@ pub struct FlashMessage {
     /// The path of the form that was rejected.
     pub form: Option<String>,
     /// If set, only the browser with this nonce sees the message.
-    #[serde(default)]
     pub(super) nonce: Option<String>,
 }
 

@@ -340,8 +340,7 @@ async fn program_on_another_port_is_signed_out_only_with_its_loopback_uri() {
     }
 }
 
-/// Converts the account's grants to the format of version 0.3.0, which did not store a redirect URI, by renaming the
-/// field that holds the URI.
+/// Leaves the account's grants with only the hash of their redirect URI, by renaming the field that holds the URI.
 async fn forget_requested_uris(browser: &Visitor) {
     let app = &browser.app;
     let account = browser.context.session.user;
@@ -363,7 +362,7 @@ async fn forget_requested_uris(browser: &Visitor) {
 }
 
 #[tokio::test]
-async fn grant_of_0_3_0_ends_when_any_redirect_uri_is_removed() {
+async fn grant_with_only_a_hashed_uri_ends_when_any_redirect_uri_is_removed() {
     let (app, wiki, tokens) = stored_wiki().await;
     forget_requested_uris(&email_account(&app).await).await;
 
@@ -376,7 +375,7 @@ async fn grant_of_0_3_0_ends_when_any_redirect_uri_is_removed() {
 
 #[tokio::test]
 async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
-    for is_of_0_3_0 in [false, true] {
+    for has_only_hash in [false, true] {
         let app = TestApp::open().await;
         let [wiki, ..] = clients();
         register(&app, &[]).await;
@@ -386,7 +385,7 @@ async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
         let ada = email_account(&app).await;
         let kept = open(wiki, &ada).await;
         let stolen = open_at(wiki, &ada, OTHER_URI).await;
-        if is_of_0_3_0 {
+        if has_only_hash {
             forget_requested_uris(&ada).await;
         }
 

@@ -141,7 +141,6 @@ pub struct RegistrationCeremony {
     pub rp: RelyingParty,
     #[serde(with = "serde_bytes")]
     user_handle: Vec<u8>,
-    #[serde(default)]
     selection: AuthenticatorSelection,
     state: SecurityKeyRegistration,
 }
@@ -272,8 +271,6 @@ enum LibraryState {
         state: AuthenticationState,
     },
     Discoverable(DiscoverableAuthentication),
-    /// The format in which version 0.3.0 stored a ceremony with the `appid` extension.
-    AppId(AuthenticationState),
 }
 
 impl AuthenticationCeremony {
@@ -374,7 +371,7 @@ pub fn verify_assertion(
 
     let rp = &ceremony.rp;
     let finish = || match &ceremony.state {
-        LibraryState::SecurityKey { state } | LibraryState::AppId(state) => {
+        LibraryState::SecurityKey { state } => {
             webauthn_core(rp)?.authenticate_single_credential(&assertion, state, &credential)
         }
         LibraryState::Discoverable(state) => {

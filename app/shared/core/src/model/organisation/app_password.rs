@@ -35,19 +35,15 @@ pub struct AppPassword {
     pub levels: BTreeMap<String, u8>,
     /// For each host, the id of the application that used the host when the password was created. A host from the rules
     /// file has the number of its registration instead, or no entry if that is 0.
-    #[serde(default)]
     pub applications: BTreeMap<String, String>,
     /// The owner's address and groups at the time when the password was created. For a wildcard host, the password
-    /// opens only the applications that would have admitted the owner at that time. Version 0.1.0 did not store this
-    /// field, so older passwords get it at their next use.
-    #[serde(default)]
-    pub created_by: Option<Membership>,
+    /// opens only the applications that would have admitted the owner at that time.
+    pub created_by: Membership,
     /// The creation time.
     pub created_at: Timestamp,
     /// The expiry time, or `None` if the password never expires.
     pub expires_at: Option<Timestamp>,
     /// Whether the owner has been emailed that the app password expires soon.
-    #[serde(default)]
     pub is_expiry_announced: bool,
     /// The most recent use, if any.
     pub last_use: Option<LastUse>,
@@ -67,7 +63,7 @@ pub struct LastUse {
 
 impl AppPassword {
     /// Creates an app password with no allowed hosts and no expiry.
-    pub fn new(value: &AppPasswordValue, name: String, now: Timestamp) -> Self {
+    pub fn new(value: &AppPasswordValue, name: String, created_by: Membership, now: Timestamp) -> Self {
         let digest = Secret::new(value.digest().to_vec());
         Self {
             id: value.id,
@@ -75,7 +71,7 @@ impl AppPassword {
             name,
             levels: BTreeMap::new(),
             applications: BTreeMap::new(),
-            created_by: None,
+            created_by,
             created_at: now,
             expires_at: None,
             is_expiry_announced: false,
@@ -147,6 +143,11 @@ mod tests {
         AppPasswordValue::new(UserId::from([1; 16]), AppPasswordId::from([2; 16]), [secret; 16])
     }
 
+    fn calendar_password(now: Timestamp) -> AppPassword {
+        let owner = Membership { address: "ada@example.org".parse().expect("an address"), groups: Vec::new() };
+        AppPassword::new(&value(3), "Calendar".to_owned(), owner, now)
+    }
+
     #[test]
     fn app_password_parses_only_in_canonical_form() {
         let text = value(3).to_text().expose().clone();
@@ -161,7 +162,7 @@ mod tests {
     #[test]
     fn secret_is_verified_without_being_stored() {
         let now = Timestamp::from_secs(1_000);
-        let password = AppPassword::new(&value(3), "Calendar".to_owned(), now);
+        let password = calendar_password(now);
 
         assert!(password.matches(&value(3)) && !password.matches(&value(4)));
 
@@ -177,7 +178,7 @@ mod tests {
     #[test]
     fn expired_or_future_dated_password_is_invalid() {
         let now = Timestamp::from_secs(1_000);
-        let non_expiring = AppPassword::new(&value(3), "Calendar".to_owned(), now);
+        let non_expiring = calendar_password(now);
 
         assert!(
             non_expiring.is_live(now + Duration::from_hours(24 * 3_650))

@@ -63,8 +63,7 @@ impl LastAccesses {
         self.times.iter().find(|(other, _)| *other == key).map(|(_, at)| *at)
     }
 
-    /// Returns the time since which the record is complete. Uses before that time may be missing. `None` in a record
-    /// from version 0.2.0.
+    /// Returns the time since which the record is complete, if that is known. Uses before that time may be missing.
     pub const fn complete_since(&self) -> Option<Timestamp> {
         self.complete_since
     }

@@ -15,11 +15,9 @@ pub struct DirectoryLink {
     pub disabled_at: Option<Timestamp>,
     /// The entry's user name in ASCII lower case. `None` if the entry has none, or if an administrator has yet to
     /// confirm it.
-    #[serde(default)]
     pub login_name: Option<String>,
     /// The entry's `userPrincipalName`, [normalised](normalized_login_name), which is a second login name. It contains
     /// an `@`, which `login_name` never does. `None` in the same cases as `login_name`.
-    #[serde(default)]
     pub principal_name: Option<String>,
 }
 

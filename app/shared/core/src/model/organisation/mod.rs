@@ -43,7 +43,6 @@ pub struct OrganisationData {
     /// Passwords for non-browser clients of applications behind forward auth, oldest first.
     pub app_passwords: Vec<AppPassword>,
     /// When the account last used each application.
-    #[serde(default)]
     pub last_accesses: LastAccesses,
     /// The failed attempts and lockouts at applications that use RADIUS.
     #[serde(default, skip_serializing_if = "RadiusFailures::is_empty")]
@@ -53,7 +52,6 @@ pub struct OrganisationData {
     #[serde(default, skip_serializing_if = "RecentUnlocks::is_empty")]
     pub help_desk_unlocks: RecentUnlocks,
     /// Whether the account has ever authorised an application with OpenID Connect.
-    #[serde(default)]
     pub has_grants: bool,
     /// The signed-out devices whose grants have yet to be deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -144,17 +144,14 @@ pub struct AdminToken {
     /// The console passkey that authorised the token. The token stops working when this passkey is removed or is no
     /// longer a console passkey.
     pub key: FactorId,
-    /// When the token was created. `None` in records of version 0.2.0.
-    #[serde(default)]
-    pub created_at: Option<Timestamp>,
+    /// When the token was created.
+    pub created_at: Timestamp,
     /// When the token expires.
     pub expires_at: Timestamp,
     /// Whether the owner has been emailed that the token expires soon.
-    #[serde(default)]
     pub is_expiry_announced: bool,
     /// When the token was last used. This is updated at most once a day, so the actual last use may be up to a day
-    /// later. Version 0.2.0 did not record it.
-    #[serde(default)]
+    /// later.
     pub last_used_at: Option<Timestamp>,
 }
 
@@ -173,7 +170,7 @@ impl AdminToken {
             name,
             scopes,
             key,
-            created_at: Some(validity.start),
+            created_at: validity.start,
             expires_at: validity.end,
             is_expiry_announced: false,
             last_used_at: None,
@@ -182,7 +179,7 @@ impl AdminToken {
 
     /// Returns whether the token is within its lifetime.
     pub fn is_live(&self, now: Timestamp) -> bool {
-        now < self.expires_at && !self.created_at.is_some_and(|at| at.is_ahead_of(now))
+        now < self.expires_at && !self.created_at.is_ahead_of(now)
     }
 
     /// Returns whether `value` is this token. Compares in constant time.
