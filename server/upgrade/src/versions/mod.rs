@@ -4,8 +4,14 @@
 //! point and need not be idempotent. It must not rely on derived or short-lived values, which backups lack. Once its
 //! successor is released, a step never changes, unless it has a bug.
 
+#[cfg(test)]
+mod testing;
 mod v11;
 mod v12;
+mod v3;
+mod v5;
+mod v7;
+mod v8;
 
 use anyhow::{Context as _, Result};
 use postern_backup::{OpenError, STORE_VERSION, Values};
@@ -23,6 +29,12 @@ struct Version {
 
 /// The earlier versions, oldest first. The numbers that are left out existed only between releases.
 const VERSIONS: &[Version] = &[
+    // Version 3 opened these stores as they were, so its step reads the forms of both.
+    Version { number: 1, release: "before 0.1.0", step: |_| Ok(()) },
+    Version { number: 3, release: "before 0.1.0", step: v3::migrate },
+    Version { number: 5, release: "0.1.0", step: v5::migrate },
+    Version { number: 7, release: "0.2.0", step: v7::migrate },
+    Version { number: 8, release: "0.3.0", step: v8::migrate },
     Version { number: 9, release: "0.4.0", step: |_| Ok(()) },
     Version { number: 10, release: "0.5.0", step: |_| Ok(()) },
     Version { number: 11, release: "0.6.0", step: v11::migrate },
