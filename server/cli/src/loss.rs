@@ -36,8 +36,8 @@ pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[Master
 pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
     let mut is_recorded = false;
     if config.store().is_shared() || (config.store().exists() && Connection::open(&config.data_dir).await?.is_none()) {
-        let open_store = config.store().open().await?;
-        let store = &*open_store.store();
+        let open_store = config.store().open_for_upgrade().await?;
+        let store = &*postern_upgrade::readable(&open_store).await?;
         let keys = config.existing_master_keys()?;
         let now = SystemClock.now();
         let needs_upgrade = match postern_backup::check(store, &keys, None, HAS_ORGANISATION, now).await {

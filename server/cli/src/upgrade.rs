@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use postern_backup::{
     BackupSealer, OpenError, STORE_VERSION, check_build, check_layout, check_not_demo, check_not_portal,
 };
@@ -63,7 +63,7 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, pri
     if prints_json {
         outln!("{}", json!({ "upgraded": is_upgraded, "backup": backup, "upload": upload }));
     } else if let Some(backup) = backup {
-        outln!("Upgraded. To go back, use the previous version to restore {backup}");
+        outln!("Upgraded. To go back to the previous version, you need {backup}");
         if let Some(url) = upload {
             outln!("That backup is also in {url}");
         }
@@ -164,12 +164,14 @@ async fn upgrade_any_layout(config: &Config, trigger: Trigger, now: Timestamp) -
     let data_dir = file.clear_copy().context("the store was not upgraded, because it cannot be copied")?;
     let copy = StoreConfig { data_dir, ..config.store() }.open().await?;
     file.copy_to(&*copy.store(), now).await?;
-    let report = back_up_and_migrate(config, &copy, trigger, now).await?;
+    let Some(report) = back_up_and_migrate(config, &copy, trigger, now).await? else {
+        bail!(OpenError::IdentityLost("version".to_owned()));
+    };
     drop(copy);
-    if report.is_some() {
-        file.replace(&backup_dir(config)).context("the store was not upgraded, because its file cannot be replaced")?;
-    }
-    Ok(report)
+
+    let saved = file.replace(&backup_dir(config));
+    let saved = saved.context("the store was not upgraded, because its file cannot be replaced")?;
+    Ok(Some(UpgradeReport { backup: Some(saved), ..report }))
 }
 
 async fn back_up_and_migrate(

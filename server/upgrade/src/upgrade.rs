@@ -116,10 +116,8 @@ impl Upgrade {
     /// The pages end with an error if another upgrade has begun.
     pub async fn backup(&self, sealer: BackupSealer) -> Result<OfflineBackup<'_>, StoreError> {
         let Context { entropy, now, .. } = &self.context;
-        if self.first_names.is_none() {
-            let last_commit = self.store.scan(Scope::Everything, *now).await?.position();
-            self.store.append(Checkpoint::new(&**entropy, last_commit, Cause::Routine).log_entry(), *now).await?;
-        }
+        let last_commit = self.source().scan(Scope::Everything, *now).await?.position();
+        self.source().append(Checkpoint::new(&**entropy, last_commit, Cause::Routine).log_entry(), *now).await?;
 
         let backup = OfflineBackup::begin(self.source(), sealer, *now).await?;
         let check = stream::once(self.check_stamp()).map_ok(|()| Vec::new());

@@ -40,6 +40,13 @@ impl RawRedis {
         self.0.send(name, Ack::Replicas, set).await.map_err(to_store_error)
     }
 
+    /// Adds an item at the front of a list.
+    pub async fn push(&self, name: &str, item: Vec<u8>) -> Result<()> {
+        let (name, item) = (&self.prefixed(name), &codec::bytes(&[&item]));
+        let push = |client: Client| async move { client.lpush(name, item.clone()).await };
+        self.0.send(name, Ack::Replicas, push).await.map_err(to_store_error)
+    }
+
     pub async fn delete(&self, name: &str) -> Result<()> {
         let name = &self.prefixed(name);
         self.0.send(name, Ack::Primary, |client| async move { client.del(name).await }).await.map_err(to_store_error)

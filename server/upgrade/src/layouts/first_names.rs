@@ -13,7 +13,7 @@ use percent_encoding::percent_decode_str;
 use postern_backup::{OpenError, Stamp, State};
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Content, Key, Lane, LoadedRecord, Scan, Scope, Store, StoreDecorator, StoreError, StoredValue,
+    Content, Key, Lane, LoadedRecord, LogEntry, Scan, Scope, Store, StoreDecorator, StoreError, StoredValue,
 };
 use postern_store::{OpenStore, RawRedis, RawScan};
 
@@ -34,7 +34,7 @@ const JOB_PREFIXES: [&str; 2] = ["{letters}:job:", "{queue}:job:"];
 const TWO_STORES: &str = "an earlier release has restored a backup beside the data that was upgraded before. Nothing was \
     changed; make a backup with that release, and restore it with this one under a new redis.prefix";
 
-/// A view of such a store. Reads see the values under both kinds of name, and writes use today's.
+/// A view of such a store. Reads see the values under both kinds of name. It takes no writes but checkpoints.
 pub struct FirstNames {
     store: Arc<dyn Store>,
     redis: RawRedis,
@@ -105,9 +105,8 @@ impl FirstNames {
         Ok(())
     }
 
-    /// Reads the value that `key` has under its old name. Slots that need escaping are only ever scanned.
     async fn read_old(&self, kind: &str, key: &Key, now: Timestamp) -> Result<Option<Content>> {
-        let content = read(&self.redis, kind, &format!("{{{}}}:{kind}:{}", key.slot(), key.name())).await?;
+        let content = read(&self.redis, kind, &old_name(kind, key)).await?;
         Ok(content.filter(|content| !now.has_reached(expiry(content))))
     }
 }
@@ -133,6 +132,11 @@ impl StoreDecorator for FirstNames {
             }
         }
         Ok(found)
+    }
+
+    async fn append(&self, entry: LogEntry, _: Timestamp) -> Result<()> {
+        let expiry = entry.expires_at.map_or(i64::MAX, Timestamp::as_millis);
+        self.redis.push(&old_name("l", &entry.log), [&expiry.to_be_bytes(), &entry.value[..]].concat()).await
     }
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
@@ -171,6 +175,11 @@ impl Scan for BothNames {
     fn damaged_keys(&self) -> Vec<Key> {
         self.current.damaged_keys()
     }
+}
+
+/// Slots that need escaping are only ever scanned.
+fn old_name(kind: &str, key: &Key) -> String {
+    format!("{{{}}}:{kind}:{}", key.slot(), key.name())
 }
 
 /// Returns the kind and the key of an old name. Indexes, which are written again with their records, and the windows of
