@@ -16,7 +16,7 @@ use anyhow::Result;
 use postern_core::port::Key;
 use rmpv::Value;
 
-use crate::data::Data;
+use crate::data::{Data, record};
 use crate::value::{Fields as _, object};
 
 /// The first parts of the names of short-lived records: sessions and what belongs to them, ceremonies with passkeys,
@@ -49,8 +49,8 @@ pub fn migrate(data: &Data<'_>) -> Result<()> {
     remove_invitations(data)?;
     accounts::migrate(data)?;
 
-    data.edit(named("client"), |_, record| {
-        convert_api_key(record);
+    data.edit(named("client"), |_, api_key| {
+        convert_api_key(api_key);
         Ok(())
     })?;
     data.edit(named("vault"), |_, vault| {
@@ -59,6 +59,7 @@ pub fn migrate(data: &Data<'_>) -> Result<()> {
     })?;
     convert_quorums(data)?;
     convert_emails(data)?;
+    replace_canary(data)?;
     start_audit_log(data)
 }
 
@@ -90,15 +91,15 @@ fn remove_invitations(data: &Data<'_>) -> Result<()> {
     data.remove_all(named("invitation"))
 }
 
-fn convert_api_key(record: &mut Value) {
-    record.rename("asked_at", "requested_at");
-    record.set_default("is_suspended", false);
-    record.set_default("incoming", Value::Nil);
-    record.set_default("options", object([("refuses_with_401", false.into()), ("enrolment_hours", 24.into())]));
-    if let Some(activation) = record.field("activated") {
+fn convert_api_key(api_key: &mut Value) {
+    api_key.rename("asked_at", "requested_at");
+    api_key.set_default("is_suspended", false);
+    api_key.set_default("incoming", Value::Nil);
+    api_key.set_default("options", object([("refuses_with_401", false.into()), ("enrolment_hours", 24.into())]));
+    if let Some(activation) = api_key.field("activated") {
         activation.set_default("unsaved", empty_list());
     }
-    if let Some(rotation) = record.field("rotated") {
+    if let Some(rotation) = api_key.field("rotated") {
         rename(rotation, &[("begun_at", "started_at"), ("done_at", "finished_at")]);
         rotation.set_default("target", Value::Nil);
         if let Some(target) = rotation.field("target") {
@@ -157,6 +158,12 @@ fn convert_emails(data: &Data<'_>) -> Result<()> {
         job.value = data.seal(&key, &email)?;
         Ok(true)
     })
+}
+
+/// The canary, a known text that proves the master key, used to be another text.
+fn replace_canary(data: &Data<'_>) -> Result<()> {
+    let key = Key::new("postern", "canary");
+    data.insert(&key, &record(data.encrypt(&key, b"postern canary"), None))
 }
 
 /// Writes the head of an empty audit log. Accounts without any log would look as if somebody had deleted it.
