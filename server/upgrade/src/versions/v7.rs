@@ -1,7 +1,7 @@
 //! From store version 7 (0.2.0) to 8.
 //!
-//! Rules name accounts by their ids, and no longer by their addresses. Accounts get the fields for which no fixed default
-//! would be right.
+//! Rules name accounts by their ids, and no longer by their addresses. Accounts get the fields for which no fixed
+//! default would be right.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -19,6 +19,13 @@ use crate::value::{Fields as _, object};
 const MAX_DOWNTIME: Duration = Duration::from_hours(30 * 24);
 
 const MILLIS_PER_DAY: i64 = 86_400_000;
+
+/// How the name of an audit event that is not in a chain yet begins. Its id follows.
+pub(super) const PENDING_EVENT: &str = "audit-pending/#";
+
+/// How the id of the event `store.upgraded` ends. That event may be from this very run, and then only repeats the
+/// clock.
+pub(super) const UPGRADE_ID_SUFFIX: &str = "00000000000000000000";
 
 /// An account that has an address. A restore can leave two, of which the greater is the one in use.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -95,12 +102,22 @@ pub(super) fn normalize(address: &str) -> Option<String> {
 fn plausible_time(data: &Data<'_>) -> Result<Timestamp> {
     let head = data.get(&audit_head_key())?.unwrap_or(Value::Nil);
     let days = || head["days"].as_map().into_iter().flatten().filter_map(|(day, _)| day.as_i64());
-    let ends = head["chains"].as_array().into_iter().flatten().filter_map(|chain| {
-        // An id begins with its time. The head forgets the day of an event that a wrong clock has dated.
-        let millis = i64::from_str_radix(chain["end"]["last_id"].as_str()?.get(..12)?, 16).ok()?;
-        days().any(|day| day == millis / MILLIS_PER_DAY).then_some(Timestamp::from_millis(millis))
-    });
-    Ok(ends.max().filter(|reached| !data.now().is_within(*reached, MAX_DOWNTIME)).unwrap_or(data.now()))
+    let ends = head["chains"].as_array().into_iter().flatten().filter_map(|chain| chain["end"]["last_id"].as_str());
+    // The head forgets the day of an event that a wrong clock has dated.
+    let mut reached = ends.filter_map(time_of_id).filter(|at| days().any(|day| day == at / MILLIS_PER_DAY)).max();
+
+    for stored in data.select(|key| key.name().starts_with(PENDING_EVENT)) {
+        let id = stored?.key.name().replace(PENDING_EVENT, "");
+        reached = reached.max(time_of_id(&id).filter(|_| !id.ends_with(UPGRADE_ID_SUFFIX)));
+    }
+
+    let reached = reached.map(Timestamp::from_millis);
+    Ok(reached.filter(|reached| !data.now().is_within(*reached, MAX_DOWNTIME)).unwrap_or(data.now()))
+}
+
+/// Returns the time in milliseconds with which the id of an audit event begins.
+pub(super) fn time_of_id(id: &str) -> Option<i64> {
+    i64::from_str_radix(id.get(..12)?, 16).ok()
 }
 
 /// Returns the hosts of an application behind a reverse proxy, as app passwords name them.

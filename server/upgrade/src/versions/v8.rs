@@ -1,7 +1,7 @@
 //! From store version 8 (0.3.0) to 9.
 //!
-//! An application with a list of sent groups also received the groups that it admits. Version 9 sends only what the list
-//! names, so those groups join the list.
+//! An application with a list of sent groups also received the groups that it admits. Version 9 sends only what the
+//! list names, so those groups join the list.
 
 use std::collections::BTreeMap;
 

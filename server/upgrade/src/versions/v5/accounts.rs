@@ -19,7 +19,8 @@ const RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
 
 /// Returns whether there are any accounts. Visitors are dropped, because they end with their sessions.
 ///
-/// An unused account used to expire. Now none does, not even if its time ran out while the portal was stopped.
+/// An unused account used to expire. One whose time has run out is kept, because the clock may be wrong, unless
+/// somebody else has signed up with its address since.
 pub fn convert(data: &Data<'_>) -> Result<bool> {
     let mut has_accounts = false;
     for stored in old_values(data, "holder") {
@@ -27,6 +28,9 @@ pub fn convert(data: &Data<'_>) -> Result<bool> {
         let id = stored.key.slot();
         data.remove(&stored.key)?;
         if let Some(user) = data.read(&stored) {
+            if data.now().has_reached(expiry(&stored.content)) && has_lost_address(data, id, &user)? {
+                continue;
+            }
             has_accounts |= user["account"].is_map();
             put_account(data, id, user)?;
         } else if let Content::Record(unreadable, _) = stored.content {
@@ -41,8 +45,17 @@ pub fn convert(data: &Data<'_>) -> Result<bool> {
     Ok(has_accounts)
 }
 
+fn has_lost_address(data: &Data<'_>, id: &str, user: &Value) -> Result<bool> {
+    let Some(address) = address_of(user) else { return Ok(false) };
+    Ok(data.get(&old_address_key(data, &address))?.is_some_and(|entry| entry["holder"].as_str() != Some(id)))
+}
+
+fn old_address_key(data: &Data<'_>, normalized: &str) -> Key {
+    Key::new(data.lookup.name("account", normalized), "account-of-address")
+}
+
 pub fn address_key(data: &Data<'_>, normalized: &str) -> Key {
-    in_identity_slot(&Key::new(data.lookup.name("account", normalized), "account-of-address"))
+    in_identity_slot(&old_address_key(data, normalized))
 }
 
 pub fn name_key(data: &Data<'_>, user_name: &str) -> Key {

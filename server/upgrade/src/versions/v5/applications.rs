@@ -5,7 +5,7 @@ use postern_core::port::Key;
 use rmpv::Value;
 
 use super::{EMPTY_LIST, convert_each, derive_id, position};
-use crate::data::Data;
+use crate::data::{Data, expiry};
 use crate::value::{Fields as _, object};
 use crate::versions::v8::{application_key, group_key};
 
@@ -24,7 +24,12 @@ pub fn create_group(data: &Data<'_>, name: &Value) -> Result<Value> {
 
 pub fn convert(data: &Data<'_>) -> Result<()> {
     let new_key = |key: &Key| application_key(position(key));
-    convert_each(data, "oidc-application", new_key, |_, mut old, key| {
+    convert_each(data, "oidc-application", new_key, |stored, mut old, key| {
+        // Removing an application wrote it again, as a record that had already expired.
+        if expiry(&stored.content).is_some() {
+            return Ok(());
+        }
+
         let mut settings = old.take("settings");
         let mut requirement = settings.take("requirement");
         // An empty list admitted every account.

@@ -1,7 +1,7 @@
 //! Converts the audit log, which was 16 hash chains with one record for each event.
 //!
-//! The events become pending events, which the server chains after its start. The new chains vouch for whatever they are
-//! given, so the old ones are verified first, and the event `store.upgraded` records the verdict.
+//! The events become pending events, which the server chains after its start. The new chains vouch for whatever they
+//! are given, so the old ones are verified first, and the event `store.upgraded` records the verdict.
 //!
 //! Writing the new chains here would break a restore: a backup and the upgraded store would get different segments,
 //! and the restore would merge them.
@@ -17,7 +17,7 @@ use sha2::{Digest as _, Sha256};
 use super::{EMPTY_LIST, id_bytes, kind, old_values, position};
 use crate::data::Data;
 use crate::value::object;
-use crate::versions::v7::audit_head_key;
+use crate::versions::v7::{PENDING_EVENT, UPGRADE_ID_SUFFIX, audit_head_key, time_of_id};
 
 /// How far an old chain has been read.
 #[derive(Default)]
@@ -119,7 +119,7 @@ impl Findings {
             Some(first) => format!("not intact (findings: {}; the first: {first:.200})", self.count),
         };
         object([
-            ("id", format!("{now:012x}{:020}", 0).into()),
+            ("id", format!("{now:012x}{UPGRADE_ID_SUFFIX}").into()),
             ("at", now.into()),
             ("action", "store.upgraded".into()),
             ("actor", object([("kind", "System".into())])),
@@ -132,7 +132,7 @@ impl Findings {
 /// Stores an event under its id, so one that was both in a chain and in the outbox is kept once.
 fn put_pending(data: &Data<'_>, event: &Value) -> Result<()> {
     let (id, packed) = event["id"].as_str().zip(pack(event)).context("an audit event is malformed")?;
-    let key = Key::new("identity:audit", format_args!("audit-pending/#{id}"));
+    let key = Key::new("identity:audit", format_args!("{PENDING_EVENT}{id}"));
     data.put(&key, &rmp_serde::to_vec(&packed)?.into(), None)
 }
 
@@ -141,12 +141,11 @@ fn pack(event: &Value) -> Option<Value> {
     let from_hex = |text: &Value| HEXLOWER.decode(text.as_str()?.as_bytes()).ok().map(Value::Binary);
     let from_id = |id: &Value| id.as_str().and_then(id_bytes).map(Value::Binary);
     let named = |of: &Value, name: &str| from_id(&of["id"]).map_or(Value::Nil, |id| vec![id, of[name].clone()].into());
-    let time_of_id = i64::from_str_radix(event["id"].as_str()?.get(..12)?, 16).ok()?;
     let actor = &event["actor"];
 
     Some(Value::Array(vec![
         from_hex(&event["id"])?,
-        event["at"].as_i64()?.wrapping_sub(time_of_id).into(),
+        event["at"].as_i64()?.wrapping_sub(time_of_id(event["id"].as_str()?)?).into(),
         event["action"].clone(),
         actor["kind"].clone(),
         from_id(&actor["id"]).unwrap_or(Value::Nil),

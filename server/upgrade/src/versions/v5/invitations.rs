@@ -2,6 +2,7 @@
 
 use anyhow::{Context as _, Result};
 use data_encoding::HEXLOWER;
+use postern_core::model::Timestamp;
 use rmpv::Value;
 
 use super::accounts::{address_key, name_key, put_account};
@@ -23,7 +24,8 @@ pub fn convert(data: &Data<'_>) -> Result<()> {
             let Some(invitation) = data.read(&stored) else { continue };
             if invitation["invitee"]["user_name"].is_str() == has_name {
                 data.remove(&stored.key)?;
-                if !data.now().has_reached(expiry(&stored.content)) {
+                // A record outlives its invitation, unless that was revoked. The clock, which may be wrong, has no say.
+                if expiry(&stored.content).map(Timestamp::as_millis) != invitation["expires_at"].as_i64() {
                     create_account(data, &invitation)?;
                 }
             }

@@ -57,6 +57,17 @@ fn verdict_names_each_kind_of_tampering_with_the_audit_log() {
 }
 
 #[test]
+fn next_step_compares_the_clock_with_the_old_events() {
+    with_empty_data(|data| {
+        put(data, &Key::new(ADA, "holder"), &json!({"account": {}}));
+        put_entry(data, 1, &[0; 32]);
+        migrate(data).and_then(|()| crate::versions::v7::migrate(data)).expect("a migration");
+
+        assert_eq!(get(data, &user_key(ADA))["account"]["enrolment_window"], 0);
+    });
+}
+
+#[test]
 fn token_is_taken_back_if_its_reassignment_was_interrupted() {
     with_empty_data(|data| {
         let token = json!({"serial": "1", "state": {"Hotp": {"counter": 0}}, "holder": BOB, "previous_holder": ADA});
@@ -84,8 +95,22 @@ fn token_is_taken_back_if_its_reassignment_was_interrupted() {
     });
 }
 
+#[test]
+fn removed_application_and_revoked_invitation_stay_so_even_if_the_clock_is_behind() {
+    with_empty_data(|data| {
+        let at = data.now() + std::time::Duration::from_hours(1);
+        let invitation = json!({"invitee": {"address": "ada@example.org"}, "expires_at": at});
+        for (name, json) in [("oidc-application/#wiki", json!({})), ("invitation/#ada", invitation)] {
+            data.put(&Key::new("slot", name), &value(&json), Some(at)).expect("a database");
+        }
+        migrate(data).expect("a migration");
+
+        assert_eq!(data.select(|key| key.name().ends_with("wiki") || key.name() == "user").count(), 0);
+    });
+}
+
 fn invite(data: &Data<'_>, address: &str, user_name: Option<&str>) {
-    let invitation = json!({"invitee": {"address": address, "user_name": user_name, "groups": []}});
+    let invitation = json!({"invitee": {"address": address, "user_name": user_name, "groups": []}, "expires_at": 1});
     put(data, &Key::new("invitations-0", format_args!("invitation/#{address}")), &invitation);
 }
 
