@@ -103,7 +103,7 @@ impl App {
         let certificate =
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.internal_hosts)?;
 
-        Box::pin(postern_cli::upgrade_at_start(config, platform.clock.now())).await?;
+        let is_upgraded = Box::pin(postern_cli::upgrade_at_start(config, platform.clock.now())).await?;
         let mut store = config.store().open_with_retry().await?;
         // A demo or a portal on localhost runs on any Redis. `postern doctor` still gives its advice everywhere.
         if config.is_deployment() {
@@ -119,6 +119,9 @@ impl App {
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
         services.maintenance.claim_store().await?;
+        if is_upgraded {
+            best_effort("rebuild", services.maintenance.rebuild_if_needed().await);
+        }
         // Only the server writes the store ID file, because a command may run as another user or in another directory.
         if postern_store::read_marker(&config.data_dir)?.is_none() {
             postern_store::write_marker(&config.data_dir, services.maintenance.store_identity());

@@ -17,7 +17,7 @@ use postern_core::seal::MasterBytes;
 use postern_identity::people::tables::rebuild_marker;
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::{OpenStore, StoreConfig, check_no_instances};
-use postern_upgrade::{Context, FirstFile, Upgrade, files};
+use postern_upgrade::{Context, FirstFile, NotUpgraded, Upgrade, files};
 use serde_json::json;
 
 use crate::loss::check_not_behind;
@@ -154,7 +154,7 @@ enum Trigger {
 
 async fn upgrade_any_layout(config: &Config, trigger: Trigger, now: Timestamp) -> Result<Option<UpgradeReport>> {
     let error = match config.store().open_for_upgrade().await {
-        Ok(store) => return back_up_and_migrate(config, &store, trigger, now).await,
+        Ok(store) => return back_up_and_migrate(config, &store, false, trigger, now).await,
         Err(error) => error,
     };
     let Some(file) = error.needs_upgrade().then(|| FirstFile::open(&config.data_dir)).flatten() else {
@@ -164,7 +164,7 @@ async fn upgrade_any_layout(config: &Config, trigger: Trigger, now: Timestamp) -
     let data_dir = file.clear_copy().context("the store was not upgraded, because it cannot be copied")?;
     let copy = StoreConfig { data_dir, ..config.store() }.open().await?;
     file.copy_to(&*copy.store(), now).await?;
-    let Some(report) = back_up_and_migrate(config, &copy, trigger, now).await? else {
+    let Some(report) = back_up_and_migrate(config, &copy, true, trigger, now).await? else {
         bail!(OpenError::IdentityLost("version".to_owned()));
     };
     drop(copy);
@@ -177,6 +177,7 @@ async fn upgrade_any_layout(config: &Config, trigger: Trigger, now: Timestamp) -
 async fn back_up_and_migrate(
     config: &Config,
     store: &OpenStore,
+    is_copy: bool,
     trigger: Trigger,
     now: Timestamp,
 ) -> Result<Option<UpgradeReport>> {
@@ -213,7 +214,13 @@ async fn back_up_and_migrate(
         backup = Some(path);
     }
 
-    upgrade.run(&scratch, progress::follow).await?;
+    if let Err(error) = upgrade.run(&scratch, progress::follow).await {
+        // The next run makes a new backup, so a service that restarts again and again would fill the disk.
+        if let Some(path) = backup.filter(|_| is_copy || error.is::<NotUpgraded>()) {
+            let _ = std::fs::remove_file(path);
+        }
+        return Err(error);
+    }
     tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");
     Ok(Some(UpgradeReport { backup, upload }))
 }

@@ -1,17 +1,21 @@
 //! The values of one store or backup, as the steps see them. They are in a temporary database, because they need not
 //! fit in memory.
 
+mod job;
+mod table;
+
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
 use postern_backup::{OpenError, ValueKind, Values};
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Content, Entropy, Key, Lane, LoadedRecord, Revision, StoredValue};
+use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
 use rmpv::Value;
-use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
+
+pub use job::{Job, lane_number};
+pub use table::Table;
 
 /// What the steps need besides the data.
 pub struct Context {
@@ -30,69 +34,6 @@ impl Context {
         own_domains: Vec<String>,
     ) -> Result<Self, OpenError> {
         Ok(Self { sealer: Sealer::new(masters).ok_or(OpenError::NoMasterKey)?, entropy, now, own_domains })
-    }
-}
-
-/// A queued job.
-#[derive(Serialize, Deserialize)]
-pub struct Job {
-    #[serde(with = "lane_number")]
-    pub lane: Lane,
-    /// The encrypted payload.
-    #[serde(with = "serde_bytes")]
-    pub value: Vec<u8>,
-    pub expires_at: Timestamp,
-}
-
-pub mod lane_number {
-    use postern_core::port::Lane;
-    use serde::de::Error as _;
-    use serde::{Deserialize as _, Deserializer, Serializer};
-    use strum::IntoEnumIterator as _;
-
-    #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
-    pub fn serialize<S: Serializer>(lane: &Lane, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_u8(*lane as u8)
-    }
-
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Lane, D::Error> {
-        Lane::iter().nth(usize::deserialize(deserializer)?).ok_or_else(|| D::Error::custom("an unknown lane"))
-    }
-}
-
-/// A collection in the temporary database, in which a step keeps what would not fit in memory. It is not encrypted, so
-/// secrets and addresses go in only as [ciphertext](Data::seal) or as keyed hashes.
-pub struct Table(Values);
-
-impl Table {
-    pub(crate) fn beside(values: &Values) -> Self {
-        Self(values.another())
-    }
-
-    /// Adds or replaces an entry. Returns whether it is new.
-    pub fn insert(&self, name: &str, value: &impl Serialize) -> Result<bool> {
-        Ok(self.0.insert(&Key::new("", name), &record(rmp_serde::to_vec(value)?, None))?)
-    }
-
-    pub fn get<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>> {
-        self.0.get(&Key::new("", name), ValueKind::Record)?.as_ref().map(Self::decode).transpose()
-    }
-
-    pub fn remove(&self, name: &str) -> Result<()> {
-        Ok(self.0.remove(&Key::new("", name), ValueKind::Record)?)
-    }
-
-    /// Iterates over the entries. Names of the same length come in ascending order.
-    pub fn entries<T: DeserializeOwned>(&self) -> impl Iterator<Item = Result<(String, T)>> {
-        self.0.select(|_| true).map(|value| {
-            let StoredValue { key, content } = value?;
-            Ok((key.name().to_owned(), Self::decode(&content)?))
-        })
-    }
-
-    fn decode<T: DeserializeOwned>(content: &Content) -> Result<T> {
-        let Content::Record(record, _) = content else { unreachable!("a table holds only records") };
-        Ok(rmp_serde::from_slice(&record.value)?)
     }
 }
 
@@ -205,7 +146,8 @@ impl<'a> Data<'a> {
         for stored in self.select(filter) {
             let StoredValue { key, mut content } = stored?;
             let mut is_changed = false;
-            for sealed in ciphertexts(&mut content) {
+            // An empty entry is what remains of a log that was cleared.
+            for sealed in ciphertexts(&mut content).iter_mut().filter(|sealed| !sealed.is_empty()) {
                 let Some(before) = self.open_or_log(&key, sealed) else { continue };
                 let mut after = before.clone();
                 change(&key, &mut after)?;
@@ -234,7 +176,7 @@ impl<'a> Data<'a> {
     }
 
     /// Lets `change` rewrite each queued job. A job for which it returns `false` is dropped. A backup has no jobs. Those
-    /// of versions up to 5 may be in [`Lane::Notification`], whatever they are.
+    /// of versions up to 5 may be in the lane of notifications, whatever they are.
     pub fn edit_jobs(&self, mut change: impl FnMut(&mut Job) -> Result<bool>) -> Result<()> {
         for entry in self.jobs.entries() {
             let (name, mut job) = entry?;

@@ -1,7 +1,8 @@
 //! The redo log: everything that an upgrade will change, kept in the store itself until it is applied.
 //!
 //! The steps cannot run on a store that is half changed. So the log is complete before the first value changes, and
-//! whichever machine runs the upgrade next can finish it, without any file.
+//! whichever machine runs the upgrade next can finish it, without any file. The log is encrypted, so that machine must
+//! have the master key with which the steps have encrypted their results.
 
 use anyhow::{Context as _, Result};
 use postern_core::model::Timestamp;
@@ -11,7 +12,7 @@ use postern_core::port::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::data::{Job, lane_number};
+use crate::data::{Context, Job, lane_number};
 
 /// A page is applied by one commit, which also checks the stamp and deletes the page.
 const PAGE_CHANGES: usize = MAX_COMMIT_SIZE / 2;
@@ -43,6 +44,7 @@ impl Change {
 /// slower one stops.
 pub struct RedoLog<'a> {
     pub store: &'a dyn Store,
+    pub context: &'a Context,
     pub stamp: Revision,
     pub now: Timestamp,
 }
@@ -65,6 +67,7 @@ impl RedoLog<'_> {
                 }
             }
             let key = pages(Order::Ascending).key(&format!("{count:016}"));
+            let page = self.context.sealer.seal(&key, &page, &*self.context.entropy);
             self.commit(Write::new(key, Expect::Anything, page, None).into()).await?;
             count += 1;
         }
@@ -86,11 +89,13 @@ impl RedoLog<'_> {
 
         while let Some((key, page)) = self.first_page().await? {
             let done = key.index_position().map_or("", |(_, number)| number).parse::<u64>()? + 1;
+            let page =
+                self.context.sealer.open(&key, &page).context("cannot read what the upgrade has yet to change")?;
             let mut commit = Commit { records: vec![deletion(key)], ..Commit::default() };
             let mut imports = Vec::new();
             let mut unread = page.as_slice();
             while !unread.is_empty() {
-                let change = rmp_serde::from_read(&mut unread).context("the record of the upgrade is damaged")?;
+                let change = rmp_serde::from_read(&mut unread)?;
                 self.prepare(change, &mut commit, &mut imports).await?;
             }
             self.store.import(imports, self.now).await?;

@@ -25,7 +25,7 @@ use postern_core::port::{
 };
 use postern_identity::long_job::JobProgress;
 use postern_identity::people::tables::rebuild_marker;
-use postern_store::{OpenStore, check_no_instances};
+use postern_store::{OpenStore, RawRedis, check_no_instances};
 use strum::IntoEnumIterator as _;
 
 use crate::data::{Context, Job, Table, record};
@@ -38,10 +38,16 @@ const EPOCH: Timestamp = Timestamp::from_millis(0);
 
 const UNFINISHED: &str = "the upgrade is unfinished";
 
+/// The context of an error after which the store is as it was found.
+#[derive(Debug, thiserror::Error)]
+#[error("the store was not upgraded")]
+pub struct NotUpgraded;
+
 /// The upgrade that a store needs.
 pub struct Upgrade {
     /// The store in today's layout, to which the upgrade writes.
     store: Arc<dyn Store>,
+    redis: Option<RawRedis>,
     first_names: Option<Arc<FirstNames>>,
     context: Context,
     /// The stamp as it was found.
@@ -64,7 +70,9 @@ impl Upgrade {
         expected: Option<&str>,
         has_organisation: bool,
     ) -> Result<Option<Self>, OpenError> {
-        Self::find_in(store.store(), FirstNames::find(store).await?, context, expected, has_organisation).await
+        let first_names = FirstNames::find(store).await?;
+        let found = Self::find_in(store.store(), first_names, context, expected, has_organisation).await?;
+        Ok(found.map(|upgrade| Self { redis: store.raw_redis(), ..upgrade }))
     }
 
     async fn find_in(
@@ -91,7 +99,7 @@ impl Upgrade {
         check_identity(source, Some(&context.sealer), expected, now).await?;
 
         load_settled_time(source, &context.sealer, now).await;
-        Ok(Some(Self { store, first_names, context, found, stamp }))
+        Ok(Some(Self { store, redis: None, first_names, context, found, stamp }))
     }
 
     /// Returns the store version that was found.
@@ -116,6 +124,12 @@ impl Upgrade {
     /// The pages end with an error if another upgrade has begun.
     pub async fn backup(&self, sealer: BackupSealer) -> Result<OfflineBackup<'_>, StoreError> {
         let Context { entropy, now, .. } = &self.context;
+        // Up to version 12, Redis had no journal. One that is there belongs to an upgrade that somebody has taken back.
+        if let Some(redis) = &self.redis {
+            self.check_stamp().await?;
+            redis.delete("{identity}:journal-commits").await?;
+            redis.delete("{identity}:journal").await?;
+        }
         let last_commit = self.source().scan(Scope::Everything, *now).await?.position();
         self.source().append(Checkpoint::new(&**entropy, last_commit, Cause::Routine).log_entry(), *now).await?;
 
@@ -136,7 +150,7 @@ impl Upgrade {
             && let Err(error) = self.prepare(scratch, &on_progress).await
         {
             let is_undone = !self.has_begun() && self.undo().await.is_ok();
-            return Err(error.context(if is_undone { "the store was not upgraded" } else { UNFINISHED }));
+            return Err(if is_undone { error.context(NotUpgraded) } else { error.context(UNFINISHED) });
         }
         self.finish(on_progress).await.context(UNFINISHED)
     }
@@ -144,10 +158,11 @@ impl Upgrade {
     /// Closes the store, and writes the redo log.
     async fn prepare(&mut self, scratch: &Scratch, on_progress: impl Fn(JobProgress)) -> Result<()> {
         let closed = Stamp { state: State::Upgrading, ..self.found };
-        self.write_stamp(closed).await?;
         if let Some(names) = &self.first_names {
+            self.check_stamp().await?;
             names.write_stamp(closed).await?;
         }
+        self.write_stamp(closed).await?;
         self.redo_log()?.discard().await?;
         // An instance may have started during the backup.
         check_no_instances(self.source()).await?;
@@ -221,15 +236,13 @@ impl Upgrade {
     /// Opens the store to its old release again.
     async fn undo(&mut self) -> Result<()> {
         self.check_stamp().await?;
-        if self.stamp == Expect::Absent {
-            return Ok(());
+        if self.stamp != Expect::Absent {
+            self.redo_log()?.discard().await?;
         }
-        self.redo_log()?.discard().await?;
 
         let Some(names) = &self.first_names else { return Ok(self.write_stamp(self.found).await?) };
-        names.write_stamp(self.found).await?;
         self.store.remove(&version_key(), self.context.now).await?;
-        Ok(())
+        Ok(names.write_stamp(self.found).await?)
     }
 
     async fn finish(mut self, on_progress: impl Fn(JobProgress)) -> Result<()> {
@@ -247,7 +260,12 @@ impl Upgrade {
     fn redo_log(&self) -> Result<RedoLog<'_>, StoreError> {
         let Expect::Revision(stamp) = self.stamp else { return Err(changed_meanwhile()) };
         // Redis deletes a value when its time to live is over, so that time must not count from a clock that is ahead.
-        Ok(RedoLog { store: &*self.store, stamp, now: self.store.time_bounds(self.context.now).earliest })
+        Ok(RedoLog {
+            store: &*self.store,
+            context: &self.context,
+            stamp,
+            now: self.store.time_bounds(self.context.now).earliest,
+        })
     }
 
     async fn check_stamp(&self) -> Result<(), StoreError> {

@@ -28,7 +28,9 @@ impl Responder {
         if let (Some(own), Some(other)) = (self.account, other.account) {
             return own == other;
         }
-        self.browser.is_some() && self.browser == other.browser
+        // A response whose account is unknown may still have an address.
+        (self.browser.is_some() && self.browser == other.browser)
+            || (self.address.is_some() && self.address == other.address)
     }
 
     /// Returns whether there is nothing by which to recognise the person again.

@@ -170,7 +170,8 @@ pub async fn check_identity(
     let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
     let sealer = sealer.ok_or(OpenError::NoMasterKey)?;
     let lookup = sealer.open(&portal_key("lookup-key"), &lookup).ok().and_then(|bytes| lookup_key(&bytes));
-    let Some(lookup) = lookup.filter(|_| is_canary(sealer, &canary)) else { return Err(OpenError::WrongMasterKey) };
+    let opens_canary = sealer.open(&portal_key("canary"), &canary).is_ok();
+    let Some(lookup) = lookup.filter(|_| opens_canary) else { return Err(OpenError::WrongMasterKey) };
     master_keys::check_keys(store, sealer, now).await?;
 
     let identity = identity_text(&lookup);

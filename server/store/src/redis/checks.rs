@@ -6,7 +6,7 @@ use fred::interfaces::KeysInterface as _;
 use fred::prelude::{FredResult, Value};
 use futures::future::try_join_all;
 use postern_core::model::Timestamp;
-use postern_core::port::{Key, PORTAL_SLOT, StoreError, StoreMemory};
+use postern_core::port::{Key, StoreError, StoreMemory};
 
 use super::client::Client;
 use super::errors::{is_outage, is_temporary, to_store_error};
@@ -70,12 +70,7 @@ impl Primaries {
         // Treat a damaged marker as missing, so that a restore can still open the store.
         let marker = codec::decode_record(reply, Timestamp::from_millis(0)).unwrap_or_default();
 
-        Ok(match marker.as_ref().map(|marker| marker.value.as_slice()) {
-            None | Some(b"11") => false,
-            Some(marker) if !self.router.is_clustered() || marker.starts_with(b"restoring") => true,
-            // In a cluster, the marker's primary may have gone back to its data from before an upgrade.
-            Some(_) => self.get(&self.names.name(Kind::Record, &Key::new(PORTAL_SLOT, "version"))).await?.is_none(),
-        })
+        Ok(marker.is_some_and(|marker| marker.value != b"11"))
     }
 
     /// Returns the `INFO` of every primary.

@@ -14,10 +14,6 @@ use crate::error::Result;
 pub struct RawRedis(pub(crate) Primaries);
 
 impl RawRedis {
-    pub fn is_clustered(&self) -> bool {
-        self.0.router.is_clustered()
-    }
-
     /// Lists the names that begin with a hash tag, on all primaries.
     pub fn scan(&self) -> RawScan {
         let Primaries { router, names, .. } = &self.0;

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use futures::future::try_join_all;
 use percent_encoding::percent_decode_str;
-use postern_backup::{OpenError, Stamp, State};
+use postern_backup::{OpenError, Stamp, State, version_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Content, Key, Lane, LoadedRecord, LogEntry, Scan, Scope, Store, StoreDecorator, StoreError, StoredValue,
@@ -31,13 +31,21 @@ const FINAL_STAMP: &[u8] = b"11";
 /// The queues of versions 1 to 3, and of version 5.
 const JOB_PREFIXES: [&str; 2] = ["{letters}:job:", "{queue}:job:"];
 
-const TWO_STORES: &str = "an earlier release has restored a backup beside the data that was upgraded before. Nothing was \
-    changed; make a backup with that release, and restore it with this one under a new redis.prefix";
+/// The key that exists while 0.6.0 gives the values their new names.
+const RENAMING: &str = "{identity}:renaming";
 
-/// A view of such a store. Reads see the values under both kinds of name. It takes no writes but checkpoints.
+const TWO_STORES: &str = "Redis has data under the key names of two versions of Postern. Nothing was changed. If you have \
+    gone back to an earlier version since an upgrade, make a backup with that version, and restore it with this one under \
+    a new redis.prefix. If instead a primary of your cluster has gone back to its data from before the upgrade, delete \
+    the key that ends in {postern}:r:version";
+
+/// A view of such a store. It takes no writes but checkpoints.
 pub struct FirstNames {
     store: Arc<dyn Store>,
     redis: RawRedis,
+    /// Whether an upgrade to 0.6.0 was interrupted. Otherwise only identity data counts under today's names, and the
+    /// rest is left over from an upgrade that somebody has taken back.
+    is_half_renamed: bool,
 }
 
 impl FirstNames {
@@ -50,17 +58,16 @@ impl FirstNames {
         if old.value == FINAL_STAMP {
             return Ok(None);
         }
-        if !Stamp::parse(&old.value).is_some_and(|stamp| matches!(stamp.state, State::Open | State::Upgrading)) {
-            return Err(OpenError::UnsupportedVersion(String::from_utf8_lossy(&old.value).into_owned()));
-        }
 
-        match Stamp::load(&*store, Timestamp::from_millis(0)).await? {
-            None | Some(Stamp { state: State::Upgrading | State::Migrated, .. }) => {
-                Ok(Some(Arc::new(Self { store, redis })))
+        // An upgrade closes the old stamp before it writes the new one, and leaves the final stamp before it opens that.
+        let current = Stamp::load(&*store, Timestamp::from_millis(0)).await?;
+        match (Stamp::parse(&old.value).map(|stamp| stamp.state), current.map(|stamp| stamp.state)) {
+            (Some(State::Open), None) | (Some(State::Upgrading), None | Some(State::Upgrading | State::Migrated)) => {
+                let is_half_renamed = redis.get(RENAMING).await?.is_some();
+                Ok(Some(Arc::new(Self { store, redis, is_half_renamed })))
             }
-            // The primary of the old stamp has gone back to its data from before the upgrade.
-            Some(_) if redis.is_clustered() => Ok(None),
-            Some(_) => Err(StoreError::WrongState(TWO_STORES.to_owned()).into()),
+            (Some(State::Open | State::Upgrading), _) => Err(StoreError::WrongState(TWO_STORES.to_owned()).into()),
+            _ => Err(OpenError::UnsupportedVersion(String::from_utf8_lossy(&old.value).into_owned())),
         }
     }
 
@@ -93,6 +100,7 @@ impl FirstNames {
     /// Deletes all that still has an old name, and leaves the final stamp.
     pub async fn finish(&self) -> Result<()> {
         self.delete_except(STAMP).await?;
+        self.redis.delete(RENAMING).await?;
         self.write_stamp_bytes(FINAL_STAMP).await
     }
 
@@ -117,18 +125,18 @@ impl StoreDecorator for FirstNames {
     }
 
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
-        if let Some(record) = self.store.load(key, now).await? {
-            return Ok(Some(record));
-        }
-        let Some(Content::Record(record, _)) = self.read_old("r", key, now).await? else { return Ok(None) };
-        Ok(Some(record))
+        let current = self.store.load(key, now).await?;
+        Ok(match self.read_old("r", key, now).await? {
+            Some(Content::Record(old, _)) if current.is_none() || *key != version_key() => Some(old),
+            _ => current,
+        })
     }
 
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
         let mut found = self.store.recent_each(logs, limit, now).await?;
-        for (log, entries) in logs.iter().zip(&mut found).filter(|(_, entries)| entries.is_empty()) {
+        for (log, entries) in logs.iter().zip(&mut found) {
             if let Some(Content::Log(old, _)) = self.read_old("l", log, now).await? {
-                entries.extend(old.into_iter().take(limit));
+                *entries = old.into_iter().take(limit).collect();
             }
         }
         Ok(found)
@@ -141,7 +149,8 @@ impl StoreDecorator for FirstNames {
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
         let current = self.store.scan(scope.clone(), now).await?;
-        Ok(Box::new(BothNames { old: self.redis.scan(), redis: self.redis.clone(), current, scope, now }))
+        let (redis, is_half_renamed) = (self.redis.clone(), self.is_half_renamed);
+        Ok(Box::new(BothNames { old: redis.scan(), redis, is_half_renamed, current, scope, now }))
     }
 }
 
@@ -149,6 +158,7 @@ impl StoreDecorator for FirstNames {
 struct BothNames {
     old: RawScan,
     redis: RawRedis,
+    is_half_renamed: bool,
     current: Box<dyn Scan>,
     scope: Scope,
     now: Timestamp,
@@ -157,7 +167,10 @@ struct BothNames {
 #[async_trait]
 impl Scan for BothNames {
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>> {
-        let Some(names) = self.old.next().await? else { return self.current.next().await };
+        let Some(names) = self.old.next().await? else {
+            let counts = |value: &StoredValue| self.is_half_renamed || value.key.is_identity_data();
+            return Ok(self.current.next().await?.map(|page| page.into_iter().filter(counts).collect()));
+        };
 
         let (redis, scope, now) = (&self.redis, &self.scope, self.now);
         let values = try_join_all(names.iter().map(|name| async move {

@@ -54,13 +54,17 @@ async fn backup(upgrade: &Upgrade) -> Result<Vec<StoredValue>> {
     Ok(upgrade.backup(sealer).await?.pages.try_concat().await?)
 }
 
-/// Returns all values without their revisions.
+/// Returns all values without their revisions, and with records decrypted.
 async fn contents(store: &MemoryStore) -> BTreeMap<Key, Content> {
+    let sealer = test_context(NOW).sealer;
     let mut contents = BTreeMap::new();
     let mut scan = store.scan(Scope::Everything, NOW).await.expect("a store");
     while let Some(page) = scan.next().await.expect("a store") {
         contents.extend(page.into_iter().map(|StoredValue { key, content }| match content {
-            Content::Record(loaded, expires_at) => (key, record(loaded.value, expires_at)),
+            Content::Record(loaded, expires_at) => {
+                let value = sealer.open(&key, &loaded.value).map_or(loaded.value, |plaintext| plaintext.to_vec());
+                (key, record(value, expires_at))
+            }
             content => (key, content),
         }));
     }
@@ -129,6 +133,32 @@ async fn clock_that_is_ahead_changes_neither_the_backup_nor_the_result() {
     assert_eq!(saved.iter().filter(|value| value.key.name() == "quorum-drill").count(), 600);
     assert!(contents(&store).await == contents(&reference).await);
     assert_eq!(take_jobs(&store).await, [[7]]);
+}
+
+#[tokio::test]
+async fn upgrade_with_a_new_master_key_is_neither_finished_nor_opened_without_it() {
+    let store = outdated().await;
+    let snapshot = store.snapshot();
+    let [new, old] = [9, 1].map(|byte| Secret::new([byte; 32]));
+    let both = [new, old.clone()];
+
+    for calls in 0.. {
+        store.restore_snapshot(&snapshot);
+        let context = Context::new(&both, Arc::new(SeededEntropy::new(9)), NOW, Vec::new()).expect("a master key");
+        let found = Upgrade::find_in(store.clone(), None, context, None, true).await.expect("a store");
+        store.fail_after(calls);
+        let result = found.expect("an outdated store").run(&test_scratch(), |_| {}).await;
+        store.set_down(false);
+
+        if Stamp::load(&*store, NOW).await.expect("a store").is_some_and(|stamp| stamp.version == STORE_VERSION) {
+            assert!(upgrade(&store, NOW).await.is_err(), "after {calls} calls");
+        }
+        if result.is_ok() {
+            break;
+        }
+    }
+    let opened = postern_backup::check(&*store, &[old], None, true, NOW).await;
+    assert!(matches!(opened, Err(OpenError::WrongMasterKey)), "{opened:?}");
 }
 
 #[tokio::test]

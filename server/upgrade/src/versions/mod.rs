@@ -15,6 +15,7 @@ mod v8;
 
 use anyhow::{Context as _, Result};
 use postern_backup::{OpenError, STORE_VERSION, Values};
+use postern_core::port::Key;
 
 use crate::data::{Context, Data, Table};
 
@@ -70,7 +71,12 @@ pub(crate) fn migrate_with_jobs(values: &Values, jobs: &Table, version: u32, con
     let first = first.ok_or_else(|| OpenError::UnsupportedVersion(version.to_string()))?;
 
     let data = Data::new(values, jobs, context)?;
-    VERSIONS[first..].iter().try_for_each(|Version { number, step, .. }| {
-        step(&data).with_context(|| format!("the data of store version {number} cannot be converted"))
-    })
+    for Version { number, step, .. } in &VERSIONS[first..] {
+        step(&data).with_context(|| format!("the data of store version {number} cannot be converted"))?;
+    }
+
+    // The steps encrypt with the newest master key. Encrypting the canary with it too keeps the store from opening
+    // without that key.
+    let canary = Key::new("postern", "canary");
+    data.stored(&canary)?.map_or(Ok(()), |stored| data.relocate(stored, &canary))
 }

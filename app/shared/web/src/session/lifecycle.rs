@@ -110,11 +110,12 @@ impl SessionLoader {
     async fn find(&self, ids: &[Id]) -> Result<Option<(TowerSession, Session)>, InternalError> {
         for id in ids {
             let stored = self.open(Some(*id));
-            if let Some(Value::String(text)) = stored.get_value(SESSION_KEY).await.map_err(to_internal_error)? {
-                let session: Session = serde_json::from_str(&text).map_err(to_internal_error)?;
-                if self.backend.now() < session.expires_at {
-                    return Ok(Some((stored, session)));
-                }
+            // A session in another form has ended. No upgrade can convert those in Redis, whose keys have no prefix.
+            if let Some(Value::String(text)) = stored.get_value(SESSION_KEY).await.map_err(to_internal_error)?
+                && let Ok(session) = serde_json::from_str::<Session>(&text)
+                && self.backend.now() < session.expires_at
+            {
+                return Ok(Some((stored, session)));
             }
         }
         Ok(None)
