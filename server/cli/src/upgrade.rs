@@ -52,11 +52,12 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, pri
     ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
     let spinner = progress::spinner("Upgrading");
     let report = upgrade_any_layout(config, Trigger::Command { uploads }, SystemClock.now()).await?;
-    let rebuilt = rebuild_indexes(portal, config).await;
-    rebuilt.context("the store was upgraded, but its indexes were not rebuilt; starting the portal does that")?;
     drop(spinner);
+    let rebuilt = rebuild_indexes(portal, config).await;
+    let is_rebuilt =
+        rebuilt.context("the store was upgraded, but its indexes were not rebuilt; starting the portal does that")?;
 
-    let is_upgraded = report.is_some();
+    let is_upgraded = report.is_some() || is_rebuilt;
     let (backup, upload) = report.map_or((None, None), |report| (report.backup, report.upload));
     let backup = backup.map(|path| path.display().to_string());
 
@@ -68,7 +69,7 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, pri
             outln!("That backup is also in {url}");
         }
     } else if is_upgraded {
-        outln!("Upgraded.");
+        outln!("Finished an interrupted upgrade. Its backup is in {}", backup_dir(config).display());
     } else {
         outln!("The store needs no upgrade.");
     }
@@ -79,16 +80,18 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, pri
 }
 
 /// Rebuilds the store's indexes if this run or an interrupted one has asked for that. The portal would do it when it
-/// starts, but commands that run before then need the indexes too.
-async fn rebuild_indexes(portal: &dyn Portal, config: &Config) -> Result<()> {
+/// starts, but commands that run before then need the indexes too. Returns whether it has done so.
+async fn rebuild_indexes(portal: &dyn Portal, config: &Config) -> Result<bool> {
     let store = config.store().open().await?;
     if store.store().load(&rebuild_marker(), SystemClock.now()).await?.is_none() {
-        return Ok(());
+        return Ok(false);
     }
 
+    let _spinner = progress::spinner("Rebuilding the indexes");
     let keys = config.existing_master_keys()?;
     let services = portal.open_on_store(config, &store, &keys).await?;
-    Ok(services.maintenance.rebuild_if_needed().await?)
+    services.maintenance.rebuild_if_needed().await?;
+    Ok(true)
 }
 
 /// Upgrades the embedded store when the portal starts, or finishes an interrupted upgrade. Returns whether it needed
@@ -106,6 +109,7 @@ pub async fn upgrade_at_start(config: &Config, now: Timestamp) -> Result<bool> {
 
     let is_upgraded = upgrade_any_layout(config, Trigger::Start, now).await?.is_some();
     if is_upgraded {
+        tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");
         tokio::spawn(upload_and_log(config.clone()));
     }
     Ok(is_upgraded)
@@ -221,7 +225,6 @@ async fn back_up_and_migrate(
         }
         return Err(error);
     }
-    tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");
     Ok(Some(UpgradeReport { backup, upload }))
 }
 

@@ -257,7 +257,10 @@ impl Restore<'_> {
     /// Restores into Redis by overwriting its contents. Unlike the embedded store, it cannot be built elsewhere and
     /// swapped in, because Redis cannot rename a set of keys atomically.
     async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String)> {
-        let open_store = self.config.store().open().await?;
+        let open_store = match self.config.store().open().await {
+            Err(error) if error.needs_upgrade() => bail!("{error}. If that fails, restore under a new redis.prefix"),
+            result => result?,
+        };
         let target = open_store.store();
         let as_of = snapshot.as_of;
         postern_store::check_no_instances(&*target).await?;
