@@ -4,8 +4,8 @@
 //! |---|---|---|
 //! | `7` | the old values | a backup |
 //! | `upgrading 7` | the old values | all steps run on a copy, and their changes are written to the redo log |
-//! | `migrated 13` | the old values and the redo log | the log is applied |
-//! | `13` | the new values | the portal rebuilds its derived records |
+//! | `migrated 14` | the old values and the redo log | the log is applied |
+//! | `14` | the new values | the portal rebuilds its derived records |
 
 #[cfg(test)]
 mod tests;
@@ -125,7 +125,7 @@ impl Upgrade {
     pub async fn backup(&self, sealer: BackupSealer) -> Result<OfflineBackup<'_>, StoreError> {
         let Context { entropy, now, .. } = &self.context;
         // Up to version 12, Redis had no journal. One that is there belongs to an upgrade that somebody has taken back.
-        if let Some(redis) = &self.redis {
+        if let Some(redis) = self.redis.as_ref().filter(|_| self.found.version <= 12) {
             self.check_stamp().await?;
             redis.delete("{identity}:journal-commits").await?;
             redis.delete("{identity}:journal").await?;

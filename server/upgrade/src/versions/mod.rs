@@ -7,7 +7,7 @@
 #[cfg(test)]
 mod testing;
 mod v11;
-mod v12;
+mod v13;
 mod v3;
 mod v5;
 mod v7;
@@ -28,7 +28,7 @@ struct Version {
     step: fn(&Data<'_>) -> Result<()>,
 }
 
-/// The earlier versions, oldest first. The numbers that are left out existed only between releases.
+/// The earlier versions, oldest first. Any other number is refused.
 const VERSIONS: &[Version] = &[
     // Version 3 opened these stores as they were, so its step reads the forms of both.
     Version { number: 1, release: "before 0.1.0", step: |_| Ok(()) },
@@ -39,7 +39,9 @@ const VERSIONS: &[Version] = &[
     Version { number: 9, release: "0.4.0", step: |_| Ok(()) },
     Version { number: 10, release: "0.5.0", step: |_| Ok(()) },
     Version { number: 11, release: "0.6.0", step: v11::migrate },
-    Version { number: 12, release: "0.7.0", step: v12::migrate },
+    // Builds between 0.7.0 and 0.8.0 left the records as they were, so their step reads the forms of both.
+    Version { number: 12, release: "0.7.0", step: |_| Ok(()) },
+    Version { number: 13, release: "0.8.0-dev", step: v13::migrate },
 ];
 
 const _: () = assert!(VERSIONS[VERSIONS.len() - 1].number + 1 == STORE_VERSION, "a new store version needs a step");

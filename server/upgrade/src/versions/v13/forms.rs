@@ -1,5 +1,5 @@
-//! How the forms of 0.1.0 to 0.7.0 differ from those of version 13. A missing `Option` needs no entry, because it
-//! decodes as `None`, and neither does a field that version 13 leaves out when it is empty.
+//! How the forms of 0.1.0 to 0.7.0 differ from those of version 14. A missing `Option` needs no entry, because it
+//! decodes as `None`, and neither does a field that version 14 leaves out when it is empty.
 
 use super::accounts::USER;
 use super::fix::Fix::{Fill, Gather, Remove, Replace};

@@ -1,7 +1,7 @@
-//! From store version 12 (0.7.0) to 13.
+//! From store versions 12 (0.7.0) and 13 to 14.
 //!
 //! No release up to 0.7.0 rewrote a record whose type had only gained fields, so the data can hold the forms of all of
-//! them. This step leaves one form, which the types of version 13 read without defaults.
+//! them. This step leaves one form, which the types of version 14 read without defaults.
 
 mod accounts;
 mod fix;
