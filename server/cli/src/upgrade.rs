@@ -69,7 +69,7 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, pri
             outln!("That backup is also in {url}");
         }
     } else if is_upgraded {
-        outln!("Finished an interrupted upgrade. Its backup is in {}", backup_dir(config).display());
+        outln!("Upgraded. The backup that the interrupted run made is in {}", backup_dir(config).display());
     } else {
         outln!("The store needs no upgrade.");
     }

@@ -30,6 +30,7 @@ pub async fn is_outdated(store: &dyn Store, now: Timestamp) -> Result<bool, Stor
 }
 
 /// Decodes the expiry with which both layouts begin a value.
+#[expect(clippy::option_option, reason = "the bytes may be too short, and the value may never expire")]
 fn take_expiry(bytes: &mut &[u8]) -> Option<Option<Timestamp>> {
     let millis = i64::from_be_bytes(take(bytes)?);
     Some((millis != i64::MAX).then(|| Timestamp::from_millis(millis)))

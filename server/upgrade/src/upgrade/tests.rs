@@ -117,7 +117,7 @@ async fn upgrade_that_meets_an_instance_opens_the_store_again() {
     let error = upgrade(&store, NOW).await.expect_err("a refusal");
 
     assert_eq!(error.to_string(), "the store was not upgraded");
-    assert!(contents(&store).await == before);
+    assert_eq!(contents(&store).await, before);
 }
 
 #[tokio::test]
@@ -131,7 +131,7 @@ async fn clock_that_is_ahead_changes_neither_the_backup_nor_the_result() {
     upgrade(&store, NEXT_YEAR).await.expect("an upgrade");
 
     assert_eq!(saved.iter().filter(|value| value.key.name() == "quorum-drill").count(), 600);
-    assert!(contents(&store).await == contents(&reference).await);
+    assert_eq!(contents(&store).await, contents(&reference).await);
     assert_eq!(take_jobs(&store).await, [[7]]);
 }
 
@@ -171,5 +171,5 @@ async fn overtaken_upgrade_neither_backs_up_nor_migrates() {
     assert!(backup(&slower).await.is_err());
     let before = contents(&store).await;
     assert!(slower.run(&test_scratch(), |_| {}).await.is_err());
-    assert!(contents(&store).await == before);
+    assert_eq!(contents(&store).await, before);
 }
