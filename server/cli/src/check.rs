@@ -35,7 +35,13 @@ pub async fn probe_store(config: &Config) -> Result<String> {
         return Ok(format!("the store is not created yet; the first start creates it in {} (data_dir)", dir.display()));
     }
 
-    let open_store = config.store().open().await?;
+    let open_store = match config.store().open().await {
+        Err(error) if is_embedded && error.needs_upgrade() => {
+            check_upgrade_folders(config)?;
+            return Ok("the embedded store is too old to be checked, but the next start upgrades it".to_owned());
+        }
+        result => result?,
+    };
     let store = &*open_store.store();
     let reason = |error: StoreError| anyhow!(error.into_reason());
     store.ping().await.map_err(reason)?;

@@ -185,7 +185,7 @@ async fn back_up_and_migrate(
     trigger: Trigger,
     now: Timestamp,
 ) -> Result<Option<UpgradeReport>> {
-    if trigger == Trigger::Start && !postern_upgrade::is_outdated(&*store.store(), now).await? {
+    if trigger == Trigger::Start && !is_copy && !postern_upgrade::is_outdated(&*store.store(), now).await? {
         return Ok(None);
     }
     if config.is_deployment() {
@@ -197,6 +197,11 @@ async fn back_up_and_migrate(
     }
 
     check_no_instances(upgrade.source()).await?;
+    if store.is_shared() && !upgrade.sees_instances() {
+        tracing::warn!(
+            "this old version does not show whether it is running; if it is, stop it now, or it serves an empty store"
+        );
+    }
     let scratch = scratch::create(config, 0)?;
     tracing::info!(from = upgrade.version(), to = STORE_VERSION, "upgrading the store");
 

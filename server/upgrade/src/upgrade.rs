@@ -112,6 +112,11 @@ impl Upgrade {
         self.found.state != State::Open
     }
 
+    /// Returns whether running instances of the old version leave a lease in the store.
+    pub const fn sees_instances(&self) -> bool {
+        self.found.version >= 5
+    }
+
     /// Returns the store for reading, whatever its layout.
     pub fn source(&self) -> &dyn Store {
         self.first_names.as_deref().map_or(&*self.store, |names| names as &dyn Store)

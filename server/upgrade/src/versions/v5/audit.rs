@@ -54,21 +54,21 @@ pub fn convert(data: &Data<'_>, has_accounts: bool) -> Result<()> {
         chain.check_end(name, &mut findings);
     }
 
-    let mut is_missing = has_accounts && chains.is_empty();
+    let mut is_empty = chains.values().all(|chain| chain.hash.is_none());
     for stored in old_values(data, "audit-outbox") {
         let stored = stored?;
-        is_missing = false;
+        is_empty = false;
         match data.read(&stored) {
             Some(event) => put_pending(data, &event)?,
             None => findings.add(format!("{} was modified", stored.key)),
         }
     }
-    if is_missing {
+    if is_empty && has_accounts && chains.is_empty() {
         findings.add("it is missing".to_owned());
     }
 
     data.remove_all(|key| matches!(kind(key), Some("audit" | "audit-head" | "audit-outbox")))?;
-    put_pending(data, &findings.into_event(data.now().as_millis()))?;
+    put_pending(data, &findings.into_event(is_empty, data.now().as_millis()))?;
     let head = object([("chains", EMPTY_LIST), ("days", Value::Map(Vec::new())), ("lost_at", Value::Nil)]);
     data.put(&audit_head_key(), &head, None)
 }
@@ -113,8 +113,9 @@ impl Findings {
         self.first.get_or_insert(finding);
     }
 
-    fn into_event(self, now: i64) -> Value {
+    fn into_event(self, is_empty: bool, now: i64) -> Value {
         let verdict = match self.first {
+            None if is_empty => "empty".to_owned(),
             None => "intact".to_owned(),
             Some(first) => format!("not intact (findings: {}; the first: {first:.200})", self.count),
         };
