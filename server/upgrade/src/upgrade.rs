@@ -241,6 +241,9 @@ impl Upgrade {
     /// Opens the store to its old release again.
     async fn undo(&mut self) -> Result<()> {
         self.check_stamp().await?;
+        if Stamp::load(self.source(), self.context.now).await? == Some(self.found) {
+            return Ok(());
+        }
         if self.stamp != Expect::Absent {
             self.redo_log()?.discard().await?;
         }
