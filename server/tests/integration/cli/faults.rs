@@ -197,7 +197,7 @@ async fn store_has_another_version(check: Check) {
     let postern = Postern::redis().with_account().await;
     expect(&postern, check, Good).await;
 
-    for (version, advice) in [("10", "with Postern 0.6.0"), ("11", "postern upgrade"), ("999", "version 999")] {
+    for (version, advice) in [("10", "postern upgrade"), ("999", r#"version "999""#)] {
         let store = postern.process.store().await;
         store.put(portal_key("version"), version.into(), None, SystemClock.now()).await.expect("a store");
         let text = expect(&postern, check, Problem).await;

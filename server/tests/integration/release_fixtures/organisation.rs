@@ -1,161 +1,88 @@
-//! Checks what the fixture `0.6.0-upgraded` contains besides accounts with factors. Its records lack the fields that
-//! were added after 0.1.0. The part of each address before the `@` says what the account is for.
-//!
-//! The fixture has this history:
-//!
-//! 1. Version 0.1.0 created accounts, groups, a role, hardware tokens, applications, invitations, API keys and a vault.
-//! 2. One account was disabled and another deleted. One passkey was removed and another reported. An invitation was
-//!    revoked, an application removed, an API key disabled, and a factor throttled.
-//! 3. A day later, `postern upgrade` of 0.2.0 converted the store.
-//! 4. `postern upgrade` of 0.4.0 brought the store to version 9, and `postern upgrade` of 0.6.0 brought it to
-//!    version 11. No portal has served it since.
+//! Checks the profiles, applications, invitations and tokens of a fixture.
 
-use reqwest::Method;
-use serde::Deserialize;
-use serde_json::{Value, json};
-use testkit::Phone;
+use std::fs;
 
-use super::{Installation, Key, text};
+use serde_json::Value;
 
-#[derive(Deserialize)]
-pub(super) struct Organisation {
-    admin_token: String,
-    deleted_user_name: String,
-    removed_passkey: Key,
-    suspended_passkey: Key,
-    /// The path and query of an unused "This wasn't me" link.
-    report_link: String,
-    api_keys: ApiKeys,
-    api_user: ApiUser,
-    /// The number of events before the conversion.
-    audit_events: usize,
-}
+use super::installation::{Installation, list, text};
+use super::manifest::{Factor, Manifest, Organisation, RestrictedApplication};
+use super::verify::Source;
 
-#[derive(Deserialize)]
-struct ApiKeys {
-    working: ApiKey,
-    disabled: ApiKey,
-    suspended: ApiKey,
-}
-
-#[derive(Deserialize)]
-struct ApiKey {
-    key: String,
-    secret: String,
-}
-
-#[derive(Deserialize)]
-struct ApiUser {
-    id: String,
-    uri: String,
-}
-
-impl Organisation {
-    /// Checks that a running portal matches the fixture's history, which is described at the top of this file.
-    pub(super) async fn verify(&self, portal: &Installation, now: u64) {
-        self.verify_audit_log(portal);
-        self.verify_accounts(portal).await;
-        self.verify_revocations(portal).await;
-        self.verify_api_keys_and_vault(portal, now).await;
-        verify_invitations(portal).await;
+/// Configures the application of an app password, if the fixture's version kept that in a file and not in the store.
+pub fn configure_rules_file(portal: &mut Installation, organisation: &Organisation) {
+    if organisation.proxy.is_none() && organisation.app_password().is_some() {
+        let host = organisation.proxy_url().trim_start_matches("https://").trim_end_matches('/');
+        let rule = format!("[[rule]]\nhosts = ['{host}']\nlevel = 1\nwho = ['@example.org']\n");
+        fs::write(portal.path("rules.toml"), rule).expect("a writable directory");
+        portal.process.set("POSTERN_GATE_RULES_FILE", "rules.toml");
     }
+}
 
-    fn verify_audit_log(&self, portal: &Installation) {
-        let events = audit_events(portal);
-        let upgrade = events.iter().find(|event| event["action"] == "store.upgraded").expect("an event");
-        assert_eq!(upgrade["detail"], "from 0.1.0, whose audit log was intact");
-        let old: Vec<_> = events.iter().filter(|event| text(&event["time"]).starts_with("2027-01-15")).collect();
-        // One of the fixture's events is ten days older than the others, so the filter misses it.
-        assert!(old.len() >= self.audit_events - 1, "{} events", old.len());
-        assert!(old.iter().any(|event| event["action"] == "account.deleted" && event["subject"] == "deleted"));
-    }
+/// Checks what the commands show, before anybody has used the portal.
+pub fn verify_records(portal: &Installation, organisation: &Organisation, source: Source) {
+    let events = portal.run(&["audit", "export"]).lines().count();
+    assert!(events >= organisation.audit_events, "{events} events instead of {}", organisation.audit_events);
 
-    async fn verify_accounts(&self, portal: &Installation) {
-        let grace = show(portal, "totp");
-        assert_eq!(grace["display_name"], "Grace Hopper");
-        assert_eq!(grace["groups"], json!(["finance", "staff"]));
-        assert_eq!(grace["app_passwords"], 1);
-        assert_eq!(show(portal, "married")["former_addresses"], json!(["maiden@example.org"]));
-        assert_eq!(show(portal, "married")["user_name"], "maiden");
-        assert_eq!(show(portal, "email-code")["unconfirmed_tokens"], json!(["TK3"]));
-        assert!(list(&show(portal, "locked")["activity"]).iter().any(|event| event["what"] == "WrongAnswers"));
-        let tokens = portal.run_json(&["hardware-tokens", "list"]);
-        let confirmed: Vec<_> = list(&tokens).iter().map(|token| token["confirmed"] == true).collect();
-        assert_eq!(confirmed, [true, true, false, false]);
-
-        let admin = show(portal, "admin");
-        assert_eq!(admin["role"], "administrator");
-        assert!(list(&admin["factors"]).iter().any(|factor| factor["confirmed_for_role"] == true));
-        let mut browser = portal.browser();
-        let request = browser.request(Method::GET, "/api/v1/admin/accounts").bearer_auth(&self.admin_token);
-        assert_eq!(browser.send(request).await.status, 200);
-        assert!(browser.open(&self.report_link).await.has_form("/forms/not-me"));
-    }
-
-    async fn verify_revocations(&self, portal: &Installation) {
-        assert!(show(portal, "disabled")["disabled_at"].is_string());
-        assert!(!succeeds(portal, &["accounts", "show", "deleted@example.org"]));
-        for reserved in ["deleted@example.org", "maiden@example.org"] {
-            assert!(!succeeds(portal, &["accounts", "set-address", "hotp@example.org", reserved]), "{reserved}");
+    for profile in &organisation.profiles {
+        let account = portal.account(&text(&profile["address"]));
+        for (field, value) in profile {
+            let expected = if field == "app_passwords" && source == Source::Backup { &Value::from(0) } else { value };
+            assert_eq!(&account[field], expected, "{field} in {account}");
         }
-        let people = format!("address,username\nsuccessor@example.org,{}\n", self.deleted_user_name);
-        std::fs::write(portal.process.data_dir().join("people.csv"), people).expect("a writable directory");
-        assert!(!succeeds(portal, &["accounts", "invite", "--file", "people.csv"]), "the user name is retired");
+    }
 
-        assert!(list(&show(portal, "reported")["factors"]).iter().any(|factor| factor["suspended"] == true));
-        for key in [&self.removed_passkey, &self.suspended_passkey] {
-            let mut browser = portal.browser();
-            let assertion = key.sign(&browser.api_post("/passkeys/authentication", json!({})).await);
-            browser.api(Method::PUT, "/passkeys/authentication", assertion).await;
-            assert_ne!(browser.get("/account").await.status, 200, "key {}", key.seed);
+    for address in organisation.directory_run.iter().flat_map(|run| &run.people) {
+        assert!(!portal.account(address)["directory"].is_null(), "{address} has left the directory");
+    }
+    verify_applications(portal, organisation);
+}
+
+fn verify_applications(portal: &Installation, organisation: &Organisation) {
+    if let Some(RestrictedApplication { name, allowed, denied }) = &organisation.restricted_application {
+        let review = portal.run(&["apps", "access"]);
+        for address in allowed.iter().chain(denied) {
+            let is_listed = review.lines().any(|line| line.starts_with(address) && line.contains(name));
+            assert_eq!(is_listed, allowed.contains(address), "{address} in {review}");
         }
-        let applications = portal.run_json(&["apps", "list"]);
-        let names: Vec<_> = list(&applications).iter().map(|application| text(&application["name"])).collect();
-        assert_eq!(names, ["Intranet", "Wiki"]);
     }
 
-    async fn verify_api_keys_and_vault(&self, portal: &Installation, now: u64) {
-        let ApiKeys { working, disabled, suspended } = &self.api_keys;
-        let path = format!("/api/v1/mfa/totp/{}/validate", self.api_user.id);
-        let code = json!({ "code": Phone::scan(&self.api_user.uri).code_at(now) });
-        let mut client = portal.browser();
-        for (ApiKey { key, secret }, status) in [(working, 200), (disabled, 401), (suspended, 401)] {
-            let request = client.request(Method::POST, &path).json(&code);
-            let response = client.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await;
-            assert_eq!(response.status, status, "{key}: {}", response.body);
-        }
-        let request = client.request(Method::GET, "/api/v1/vault/totps").header("x-user-hash", "fixture");
-        assert_eq!(client.send(request).await.expect(200)["totps"][0]["enc_secret"], "ciphertext");
+    let applications = portal.run_json(&["apps", "list"]);
+    let stored = list(&applications).iter().filter(|application| application["source"] == "store");
+    let mut names: Vec<_> = stored.map(|application| text(&application["name"])).collect();
+    names.sort();
+    assert_eq!(names, organisation.applications);
+}
+
+/// Checks the ways in besides the factors of accounts.
+pub async fn verify_access(portal: &Installation, manifest: &Manifest, source: Source) {
+    let organisation = &manifest.organisation;
+    let keeps_tokens = source == Source::Store;
+
+    let people = portal.run(&["accounts", "list"]);
+    for account in &manifest.accounts {
+        assert!(people.contains(&account.address), "{} is not in {people}", account.address);
     }
-}
-
-async fn verify_invitations(portal: &Installation) {
-    assert!(!succeeds(portal, &["accounts", "show", "revoked@example.org"]));
-    assert_eq!(show(portal, "expired")["groups"], json!(["staff"]));
-    for (address, signs_in) in [("invited@example.org", true), ("expired@example.org", false)] {
-        let mut browser = portal.browser();
-        portal.pass_email_step(&mut browser, address).await;
-        assert_eq!(browser.get("/account").await.status == 200, signs_in, "{address}");
+    if let Some(jwks) = &manifest.jwks {
+        assert_eq!(&portal.browser().get("/oidc/jwks").await.expect(200), jwks);
     }
-    let ida = show(portal, "invited");
-    assert_eq!(ida["user_name"], "ida");
-    assert_eq!(ida["display_name"], "Ida Invited");
-    assert_eq!(ida["groups"], json!(["staff"]));
-}
-
-fn audit_events(portal: &Installation) -> Vec<Value> {
-    let lines = String::from_utf8(portal.run(&["audit", "export"])).expect("UTF-8");
-    lines.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
-}
-
-fn show(portal: &Installation, local_part: &str) -> Value {
-    portal.run_json(&["accounts", "show", &format!("{local_part}@example.org")])
-}
-
-fn succeeds(portal: &Installation, args: &[&str]) -> bool {
-    portal.process.command(args).output().expect("the binary is built").status.success()
-}
-
-fn list(value: &Value) -> &[Value] {
-    value.as_array().expect("an array")
+    if let Some(token) = &organisation.admin_token {
+        assert_eq!(portal.accepts_admin_token(token).await, keeps_tokens, "the admin token");
+    }
+    if let Some(password) = organisation.app_password() {
+        assert_eq!(
+            portal.accepts_app_password(organisation.proxy_url(), password).await,
+            keeps_tokens,
+            "the app password"
+        );
+    }
+    if let Some(link) = &organisation.report_link {
+        let page = portal.browser().open(link).await;
+        assert!(page.has_form("/forms/not-me"), "the link to report a sign-in: {}", page.text());
+    }
+    if let Some(address) = &organisation.invitations.pending {
+        // Anybody may sign up, so the sign-in alone would not show that the invitation is still there.
+        let id = text(&portal.account(address)["id"]);
+        assert!(portal.sign_in(address, &Factor::EmailCode).await.is_some(), "the pending invitation");
+        assert_eq!(portal.account(address)["id"], id);
+    }
 }

@@ -1,116 +1,224 @@
-//! A store or a backup from before 0.6.0 is left unchanged, and the error names the release that upgrades it.
+//! An old store that cannot be upgraded gets a clear refusal, and stays unchanged.
 
 use std::fs;
-use std::path::PathBuf;
 
-use postern_backup::version_key;
-use postern_backup_files::{Backup, parent_dir};
+use postern_backup::STORE_VERSION;
+use postern_core::port::{Key, PORTAL_SLOT};
+use redb::{Database, ReadableTable as _};
 
-use super::upgrade::{RESTORE_OVER_STORE, assert_refused_unchanged, put, redis_with_store_of};
-use super::{BACKUP_FILE, Installation, StoreKind, UPGRADED_AT, fixture};
+use super::contents::{Contents, ROWS};
+use super::fixture::StoreKind::{Embedded, Redis, RedisCluster};
+use super::fixture::{BACKUP_FILE, DATABASE_FILE, Fixture, StoreKind};
+use super::installation::Installation;
+use super::verify::{Source, verify};
 
-const ADVICE: &str = "with Postern 0.6.0";
+pub const NEEDS_UPGRADE: &str = "run `postern upgrade`";
 
-const STORE_COMMANDS: [&[&str]; 5] =
-    [RESTORE_OVER_STORE, &["upgrade"], &["accounts", "list"], &["accept-loss"], &["serve"]];
+/// The oldest and the newest version of each store. They differ in the layout of the file, or in the names of keys.
+const STORES: [(u32, StoreKind); 4] = [(1, Embedded), (12, Embedded), (1, Redis), (12, Redis)];
 
-/// Moves the old backup into a new folder `backups`, with a name that the schedule could have given it.
-fn move_to_folder(portal: &Installation) -> PathBuf {
-    let dir = portal.process.data_dir();
-    let path = dir.join("backups/postern-2027-01-16T080000.000Z-6b53efad-n1.backup");
-    fs::create_dir(dir.join("backups")).expect("a writable directory");
-    fs::rename(dir.join(BACKUP_FILE), &path).expect("a backup");
-    path
+/// The length of the expiry and the revision, which precede a record in Redis and in the first layout of the file.
+const HEADER_LEN: usize = 16;
+
+pub async fn assert_refused_unchanged(portal: &Installation, args: &[&str], reason: &str) {
+    let before = Contents::raw(portal).await;
+
+    portal.assert_refuses(args, reason);
+
+    Contents::raw(portal).await.assert_same_as(&before, &format!("after {args:?} was refused"));
+}
+
+/// A start does not upgrade Redis, so it may leave the diagnosis to `upgrade`.
+async fn assert_not_upgraded(portal: &Installation, reason: &str) {
+    assert_refused_unchanged(portal, &["upgrade"], reason).await;
+    let defers = portal.redis.is_some() && portal.refusal(&["serve"]).contains(NEEDS_UPGRADE);
+    assert_refused_unchanged(portal, &["serve"], if defers { NEEDS_UPGRADE } else { reason }).await;
+}
+
+/// Replaces or removes one of the portal's own records, in the form of the store's version.
+async fn edit(portal: &Installation, version: u32, name: &str, value: Option<&str>) {
+    match &portal.redis {
+        Some(redis) => {
+            let key = redis_key(version, name);
+            let replace =
+                format!("redis.call('set', KEYS[1], redis.call('get', KEYS[1]):sub(1, {HEADER_LEN}) .. ARGV[1])");
+            match value {
+                Some(value) => assert_eq!(redis.cli(&["eval", &replace, "1", &key, value]), ""),
+                None => assert_eq!(redis.cli(&["del", &key]), "1"),
+            }
+        }
+        None if version <= 3 => edit_first_layout(portal, name, value),
+        None => {
+            let (store, key, now) = (portal.process.store().await, Key::new(PORTAL_SLOT, name), portal.timestamp());
+            match value {
+                Some(value) => store.put(key, value.into(), None, now).await.expect("a store"),
+                None => assert!(store.remove(&key, now).await.expect("a store")),
+            }
+        }
+    }
+}
+
+fn redis_key(version: u32, name: &str) -> String {
+    let slot = if version <= 10 { "{postern}" } else { "{identity}/~postern" };
+    format!("postern:{slot}:r:{name}")
+}
+
+fn edit_first_layout(portal: &Installation, name: &str, value: Option<&str>) {
+    let key = [b"r", &(PORTAL_SLOT.len() as u64).to_be_bytes()[..], PORTAL_SLOT.as_bytes(), name.as_bytes()].concat();
+    let database = Database::open(portal.path(DATABASE_FILE)).expect("a database");
+    let transaction = database.begin_write().expect("a database");
+    let mut rows = transaction.open_table(ROWS).expect("a table");
+
+    let header = rows.get(&key[..]).expect("a table").expect("a record").value()[..HEADER_LEN].to_vec();
+    match value {
+        Some(value) => rows.insert(&key[..], &[&header, value.as_bytes()].concat()[..]).expect("a table"),
+        None => rows.remove(&key[..]).expect("a table"),
+    };
+    drop(rows);
+    transaction.commit().expect("a database");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn old_store_is_refused_unchanged() {
-    let folder = fixture("0.5.0");
-    for portal in [Installation::with_store_of(&folder).await, redis_with_store_of(&folder, StoreKind::Redis).await] {
-        portal.unpack(&fixture("0.6.0"), BACKUP_FILE);
-
-        for args in STORE_COMMANDS {
-            assert_refused_unchanged(&portal, args, ADVICE).await;
+async fn unknown_version_is_refused() {
+    for (version, store) in STORES {
+        let portal = Installation::of_version(version, store).await;
+        for stamp in ["2", "99", "garbage"] {
+            println!("{store:?} of version {version} with the stamp {stamp}");
+            edit(&portal, version, "version", Some(stamp)).await;
+            assert_not_upgraded(&portal, "install the version of Postern").await;
         }
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn redis_with_the_key_names_of_0_5_0_is_not_taken_for_an_empty_store() {
-    const LEGACY_STAMP: &str = "postern:{postern}:r:version";
-    let portal = Installation::empty(&fixture("0.6.0"), StoreKind::Redis).await;
-    portal.unpack(&fixture("0.6.0"), BACKUP_FILE);
-    let redis = &portal.redis_nodes[0];
-    put(&portal, version_key(), "10").await;
-    assert_eq!(redis.cli(&["rename", "postern:{identity}/~postern:r:version", LEGACY_STAMP]), "OK");
-    assert_eq!(redis.cli(&["del", "postern:{identity}:journal"]), "1");
-
-    for args in STORE_COMMANDS {
-        let output = portal.process.command(args).output().expect("the binary is built");
-        assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains(ADVICE), "{output:?}");
+async fn moved_or_half_restored_store_is_refused() {
+    // The first releases wrote these states without a version. The message then quotes the stamp.
+    for (version, store, stamp, reason) in [
+        (3, Embedded, "moved", "\"moved\""),
+        (3, Embedded, "restoring", "\"restoring\""),
+        (5, Redis, "moved", "\"moved\""),
+        (5, Redis, "restoring", "\"restoring\""),
+        (10, Redis, "moved 10", "moved"),
+        (10, Redis, "restoring 10", "restoring"),
+        (12, Embedded, "moved 12", "was moved"),
+        (12, Redis, "restoring 12", "a restore of the store"),
+    ] {
+        let portal = Installation::of_version(version, store).await;
+        edit(&portal, version, "version", Some(stamp)).await;
+        assert_not_upgraded(&portal, reason).await;
     }
-    assert_eq!(redis.cli(&["keys", "*"]), LEGACY_STAMP);
-
-    // Set the store version to 11, as the upgrade to 0.6.0 would.
-    assert_eq!(redis.cli(&["setrange", LEGACY_STAMP, "16", "11"]), "18");
-    portal.run(&["restore", BACKUP_FILE]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn old_store_that_is_closed_or_half_migrated_is_refused_unchanged() {
-    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
-    portal.unpack(&fixture("0.6.0"), BACKUP_FILE);
+async fn wrong_master_key_is_refused() {
+    for (version, store) in STORES {
+        let mut portal = Installation::of_version(version, store).await;
+        portal.process.set("POSTERN_MASTER_KEY", "q3Zl0m1T8vXc5RkJ7aYb2NwE9uHs4DfG6pLiOxVtCzM=");
+        assert_not_upgraded(&portal, "master_key does not decrypt").await;
+    }
+}
 
-    for stamp in ["moved 10", "upgrading 10", "moved", "restoring", "upgrading", "upgrading: cleanup"] {
-        put(&portal, version_key(), stamp).await;
-        for args in [RESTORE_OVER_STORE, &["upgrade"], &["restore", "--undo-move"]] {
-            assert_refused_unchanged(&portal, args, ADVICE).await;
+#[tokio::test(flavor = "multi_thread")]
+async fn store_without_its_lookup_key_is_refused() {
+    for (version, store) in STORES {
+        let portal = Installation::of_version(version, store).await;
+        edit(&portal, version, "lookup-key", None).await;
+        assert_not_upgraded(&portal, "restore it from a backup").await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn damaged_file_of_the_first_layout_is_refused() {
+    const PAGE: usize = 4096;
+    let portal = Installation::of_version(1, Embedded).await;
+    let path = portal.path(DATABASE_FILE);
+    let intact = fs::read(&path).expect("a store");
+
+    let truncated = intact[..intact.len() / 2].to_vec();
+    let mut garbled = intact;
+    let mut random = fastrand::Rng::with_seed(1);
+    garbled.chunks_mut(PAGE).skip(1).step_by(3).for_each(|page| random.fill(page));
+
+    for damaged in [truncated, garbled] {
+        fs::write(&path, &damaged).expect("a writable file");
+        for command in ["serve", "upgrade"] {
+            portal.assert_refuses(&[command], "damaged");
+            // redb writes to the first page whenever it opens a file.
+            assert!(fs::read(&path).expect("a store")[PAGE..] == damaged[PAGE..], "{command} has changed the file");
         }
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn old_backup_is_refused_and_nothing_is_written() {
-    let folder = fixture("0.5.0");
-    let portal = Installation::empty(&folder, StoreKind::Embedded).await;
-    portal.unpack(&folder, BACKUP_FILE);
-    let path = move_to_folder(&portal);
-    let backup = fs::read(&path).expect("a backup");
-    let file = path.to_str().expect("a path");
+async fn other_commands_ask_for_the_upgrade() {
+    for (version, store) in STORES.into_iter().chain([(10, Redis)]) {
+        let portal = Installation::of_version(version, store).await;
+        Fixture::of(12, store).unpack(BACKUP_FILE, &portal.path(BACKUP_FILE));
 
-    for args in [&["restore", "--check", file][..], &["restore", file], &["restore", "backups"]] {
-        let output = portal.process.command(args).output().expect("the binary is built");
-        assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains(ADVICE), "{output:?}");
+        for args in [&["accounts", "list"][..], &["backup", "new.backup"], &["audit", "verify"]] {
+            assert_refused_unchanged(&portal, args, NEEDS_UPGRADE).await;
+        }
+        // Only an empty store takes a backup without `--replace`.
+        assert_refused_unchanged(&portal, &["restore", BACKUP_FILE], "").await;
+        assert_refused_unchanged(&portal, &["restore", "--replace", BACKUP_FILE], NEEDS_UPGRADE).await;
+        if store == Redis {
+            assert_refused_unchanged(&portal, &["serve"], NEEDS_UPGRADE).await;
+        }
     }
-
-    assert_eq!(fs::read(&path).expect("a backup"), backup);
-    assert_eq!(fs::read_dir(portal.process.data_dir()).expect("a directory").count(), 1);
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn old_files_in_the_backup_folder_stay_and_hinder_neither_backups_nor_restores() {
-    let folder = fixture("0.6.0-upgraded");
-    let mut portal = Installation::with_store_of(&folder).await;
-    // This is a backup of the same portal, from before its upgrade to 0.4.0.
-    portal.unpack(&folder, "old.backup");
-    let dir = portal.process.data_dir();
-    fs::rename(dir.join("old.backup"), dir.join(BACKUP_FILE)).expect("a backup");
-    let backup = move_to_folder(&portal);
-    let position = Backup::open(&backup).expect("a backup").header.position.expect("a commit number");
-    let journal = backup.with_file_name(format!("postern-2027-01-16T080000.000Z-{position:016x}.journal"));
-    fs::write(&journal, b"postern journal 2\n\0\0\0\0\0\0\0\0").expect("a writable directory");
-    portal.process.set("POSTERN_BACKUP_DIR", parent_dir(&backup).to_str().expect("a path"));
+mod slow {
+    use super::*;
 
-    // The old journal file is the last one that began before this backup.
-    portal.run(&["upgrade"]);
-    portal.run(&["backup", "backups"]);
-    portal.run(&["restore", "--check", "backups"]);
+    #[tokio::test(flavor = "multi_thread")]
+    async fn redis_to_which_an_old_release_has_returned_is_refused() {
+        for store in [Redis, RedisCluster] {
+            let portal = Installation::of_version(7, store).await;
+            portal.run(&["upgrade"]);
 
-    portal.process.set_clock(UPGRADED_AT + 2 * 24 * 60 * 60);
-    portal.process.start_again();
-    portal.process.wait_for_line("backup made");
-    portal.process.stop();
+            edit(&portal, 7, "version", Some("7")).await;
 
-    portal.run(&["restore", "--check", "backups"]);
-    assert!(backup.exists() && journal.exists());
+            assert_not_upgraded(&portal, "key names of two versions").await;
+        }
+    }
+
+    /// Raises the limit in steps, so that Redis fills up at different points of the upgrade.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn full_redis_keeps_its_old_data_and_is_upgraded_once_it_has_room() {
+        const STEP: u64 = 64 * 1024;
+        let fixture = Fixture::of(5, Redis);
+        let portal = Installation::with_store(&fixture, Redis).await;
+        let redis = portal.redis();
+        let stamp = redis_key(5, "version");
+        let mut old_data = Contents::raw(&portal).await;
+        // The backup before the upgrade adds a checkpoint.
+        old_data.0.retain(|key, _| *key != stamp && !key.ends_with(":checkpoints"));
+
+        let info = redis.cli(&["info", "memory"]);
+        let used = info.lines().find_map(|line| line.strip_prefix("used_memory:")).expect("a line");
+        let mut limit: u64 = used.trim().parse().expect("a number");
+        loop {
+            assert_eq!(redis.cli(&["config", "set", "maxmemory", &limit.to_string()]), "OK");
+            let output = portal.try_run(&["upgrade"]);
+            if output.status.success() {
+                break;
+            }
+
+            assert!(String::from_utf8_lossy(&output.stderr).contains("memory"), "{output:?}");
+            // From the stamp `migrated` on, the redo log has the data, and the old keys make room for the new ones.
+            let new_stamp =
+                redis.cli(&["getrange", &redis_key(STORE_VERSION, "version"), &HEADER_LEN.to_string(), "-1"]);
+            if !new_stamp.ends_with(&STORE_VERSION.to_string()) {
+                let mut found = Contents::raw(&portal).await;
+                found.0.retain(|key, _| old_data.0.contains_key(key));
+                found.assert_same_as(&old_data, &format!("with a limit of {limit}"));
+            }
+            assert!(portal.backups_before_upgrade().len() <= 1, "refused upgrades fill the disk");
+            limit += STEP;
+        }
+
+        assert!(redis.cli(&["info", "errorstats"]).contains("errorstat_OOM"), "Redis has never refused a write");
+        assert_eq!(redis.cli(&["config", "set", "maxmemory", "0"]), "OK");
+        verify(portal, &fixture, Source::Store).await;
+    }
 }

@@ -1,144 +1,114 @@
-//! How `serve` and `upgrade` take over the store of an earlier release, and when they refuse to.
+//! What `serve` and `upgrade` do besides converting the data: the backup, the checks before it, and the indexes.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 
-use postern_backup::version_key;
-use postern_backup_files::Backup;
-use postern_core::model::Timestamp;
-use postern_core::port::{Key, Scope, StoredValue};
+use postern_core::port::Key;
 
-use super::{BACKUP_FILE, CREATED_AT, Installation, RELEASES, Source, StoreKind, UPGRADED_AT, fixture, verify};
+use super::contents::Contents;
+use super::fixture::StoreKind::{Embedded, Redis};
+use super::fixture::{BACKUP_FILE, BACKUP_FOLDER, Fixture};
+use super::installation::{BEFORE_UPGRADE, Installation, list};
+use super::refusals::{NEEDS_UPGRADE, assert_refused_unchanged};
+use super::verify::{Source, verify};
 
-const NOW: Timestamp = Timestamp::from_secs(UPGRADED_AT.cast_signed());
+#[tokio::test(flavor = "multi_thread")]
+async fn store_that_several_releases_have_upgraded_keeps_the_whole_organisation() {
+    let fixture = Fixture::upgraded_by_0_6_0();
+    let mut portal = Installation::with_store(&fixture, Embedded).await;
+    portal.process.start_again();
 
-pub(super) const RESTORE_OVER_STORE: &[&str] = &["restore", "--replace", BACKUP_FILE];
+    let events = portal.run(&["audit", "export"]);
+    assert!(events.contains("from 0.1.0, whose audit log was intact") && events.contains("account.deleted"));
+    let tokens = portal.run_json(&["hardware-tokens", "list"]);
+    assert_eq!(list(&tokens).iter().map(|it| it["confirmed"] == true).collect::<Vec<_>>(), [true, true, false, false]);
+    assert!(list(&portal.account("locked@example.org")["activity"]).iter().any(|it| it["what"] == "WrongAnswers"));
+    assert!(list(&portal.account("admin@example.org")["factors"]).iter().any(|it| it["confirmed_for_role"] == true));
+    assert!(list(&portal.account("reported@example.org")["factors"]).iter().any(|it| it["suspended"] == true));
+    portal.assert_refuses(&["accounts", "set-address", "hotp@example.org", "maiden@example.org"], "reserved");
 
-/// Returns all values in the portal's store, ordered by key.
-async fn contents(portal: &Installation) -> Vec<StoredValue> {
-    let store = portal.process.store().await;
-    let mut scan = store.scan(Scope::Everything, NOW).await.expect("a store");
-    let mut values = Vec::new();
-    while let Some(page) = scan.next().await.expect("a store") {
-        values.extend(page);
-    }
-
-    values.sort_by(|a, b| a.key.cmp(&b.key));
-    values.dedup();
-    values
-}
-
-pub(super) async fn put(portal: &Installation, key: Key, value: &str) {
-    let store = portal.process.store().await;
-    store.put(key, value.into(), None, NOW).await.expect("a store");
-}
-
-pub(super) async fn redis_with_store_of(folder: &Path, store: StoreKind) -> Installation {
-    let portal = Installation::empty(folder, store).await;
-    let records = contents(&Installation::with_store_of(folder).await).await;
-    portal.process.store().await.import(records, NOW).await.expect("a store");
-    portal
-}
-
-fn backup_dir(portal: &Installation) -> PathBuf {
-    let backups = portal.process.data_dir().join("backups");
-    fs::create_dir_all(&backups).expect("a writable directory");
-    backups.join("before-upgrade")
-}
-
-pub(super) async fn assert_refused_unchanged(portal: &Installation, args: &[&str], reason: &str) {
-    let before = contents(portal).await;
-
-    let output = portal.process.command(args).output().expect("the binary is built");
-
-    let message = String::from_utf8_lossy(&output.stderr);
-    assert!(!output.status.success() && message.contains(reason), "{args:?}: {message}");
-    assert_eq!(contents(portal).await, before);
+    portal.process.stop();
+    verify(portal, &fixture, Source::Store).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn serve_makes_one_backup_in_the_old_version_even_if_it_is_interrupted() {
-    let mut portal = Installation::with_store_of(&fixture("0.6.0")).await;
-    fs::create_dir(backup_dir(&portal)).expect("a writable directory");
-    fs::write(backup_dir(&portal).join("postern-killed.backup.part"), "").expect("a writable directory");
+async fn serve_makes_one_backup_in_the_old_version_and_removes_a_partial_one() {
+    let mut portal = Installation::of_version(12, Embedded).await;
+    fs::create_dir_all(portal.path(BEFORE_UPGRADE)).expect("a writable directory");
+    fs::write(portal.path(BEFORE_UPGRADE).join("postern-killed.backup.part"), "").expect("a writable directory");
 
-    portal.process.start_again();
-    portal.process.kill();
-    put(&portal, version_key(), "upgrading 11").await;
-    portal.process.start_again();
-    portal.process.kill();
+    for _ in 0..2 {
+        portal.process.start_again();
+        portal.process.kill();
+    }
 
-    let files = fs::read_dir(backup_dir(&portal)).expect("a directory");
-    let headers = files.map(|file| Backup::open(&file.expect("an entry").path()).expect("a backup").header);
-    assert_eq!(headers.map(|header| header.store_version).collect::<Vec<_>>(), [11]);
-    assert!(
-        String::from_utf8_lossy(&portal.run(&["restore", "--check", "backups/before-upgrade"]))
-            .contains("Accounts: 8.")
-    );
+    assert_eq!(portal.backups_before_upgrade(), [12]);
     assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn access_review_is_complete_after_an_upgrade_that_did_not_rebuild_the_indexes() {
-    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
-    let store = portal.process.config().store().open().await.expect("a store");
-    let upgraded = postern_cli::upgrade_store(&portal.process.config(), &store, NOW).await;
-    assert!(upgraded.expect("an upgrade").is_some());
-    drop(store);
+async fn backup_before_an_upgrade_restores_everything() {
+    for (version, store) in [(1, Embedded), (3, Redis), (10, Redis)] {
+        let fixture = Fixture::of(version, store);
+        let upgraded = Installation::with_store(&fixture, store).await;
+        upgraded.run(&["upgrade"]);
 
-    let review = portal.run(&["apps", "access"]);
+        let portal = Installation::empty(&fixture, Embedded).await;
+        portal.run(&["restore", upgraded.path(BEFORE_UPGRADE).to_str().expect("a path")]);
 
-    assert!(String::from_utf8_lossy(&review).contains("# End of the access review"));
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn backup_before_an_upgrade_is_readable_with_the_short_lived_records_of_every_release() {
-    for folder in RELEASES.map(fixture) {
-        let portal = Installation::with_store_of(&folder).await;
-        portal.process.set_clock(CREATED_AT);
-
-        let is_upgraded = portal.run_json(&["upgrade"])["upgraded"] == true;
-        if !is_upgraded && folder == fixture(RELEASES[RELEASES.len() - 1]) {
-            continue;
-        }
-
-        let report = portal.run(&["restore", "--check", "backups/before-upgrade"]);
-        assert!(String::from_utf8_lossy(&report).contains("Accounts: 8."), "{}", folder.display());
+        verify(portal, &fixture, Source::Backup).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn store_is_not_upgraded_without_a_backup_or_with_the_wrong_key() {
-    let mut portal = Installation::with_store_of(&fixture("0.6.0")).await;
+async fn store_is_not_upgraded_without_a_backup() {
+    let portal = Installation::of_version(12, Embedded).await;
+    fs::create_dir(portal.path(BACKUP_FOLDER)).expect("a writable directory");
+    fs::write(portal.path(BEFORE_UPGRADE), "not a directory").expect("a writable directory");
 
-    fs::write(backup_dir(&portal), "not a directory").expect("a writable directory");
     assert_refused_unchanged(&portal, &["serve"], "cannot be backed up").await;
+}
 
-    portal.process.set("POSTERN_MASTER_KEY", "q3Zl0m1T8vXc5RkJ7aYb2NwE9uHs4DfG6pLiOxVtCzM=");
-    assert_refused_unchanged(&portal, &["serve"], "master_key does not decrypt").await;
+#[tokio::test(flavor = "multi_thread")]
+async fn access_review_works_between_the_upgrade_and_the_first_start() {
+    let portal = Installation::of_version(11, Embedded).await;
+
+    portal.run(&["upgrade"]);
+
+    assert!(portal.run(&["apps", "access"]).contains("@example."));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn access_review_is_complete_after_an_upgrade_that_did_not_rebuild_the_indexes() {
+    let portal = Installation::of_version(11, Embedded).await;
+    assert!(postern_cli::upgrade_at_start(&portal.process.config(), portal.timestamp()).await.expect("an upgrade"));
+
+    assert!(portal.run(&["apps", "access"]).contains("# End of the access review"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_config_accepts_an_embedded_store_that_the_start_upgrades() {
-    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
-    let before = contents(&portal).await;
+    for version in [1, 12] {
+        let portal = Installation::of_version(version, Embedded).await;
+        let before = Contents::raw(&portal).await;
 
-    let output = portal.process.command(&["check-config", "--connect"]).output().expect("the binary is built");
+        let output = portal.try_run(&["check-config", "--connect"]);
 
-    assert!(String::from_utf8_lossy(&output.stdout).contains("the next start upgrades it"), "{output:?}");
-    assert_eq!(contents(&portal).await, before);
+        assert!(String::from_utf8_lossy(&output.stdout).contains("the next start upgrades it"), "{output:?}");
+        Contents::raw(&portal).await.assert_same_as(&before, "after check-config");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_config_fails_if_the_upgrade_cannot_write_its_files() {
-    let mut portal = Installation::with_store_of(&fixture("0.6.0")).await;
+    let mut portal = Installation::of_version(12, Embedded).await;
     let check = |portal: &Installation| {
-        let output = portal.process.command(&["check-config", "--connect"]).output().expect("the binary is built");
+        let output = portal.try_run(&["check-config", "--connect"]);
         assert!(!output.status.success(), "{output:?}");
         String::from_utf8_lossy(&output.stdout).into_owned()
     };
 
-    std::os::unix::fs::symlink("unmounted", backup_dir(&portal)).expect("a writable directory");
+    fs::create_dir(portal.path(BACKUP_FOLDER)).expect("a writable directory");
+    std::os::unix::fs::symlink("unmounted", portal.path(BEFORE_UPGRADE)).expect("a writable directory");
     assert!(check(&portal).contains("the upgrade cannot write its backup"));
 
     portal.process.set("TMPDIR", "/nonexistent");
@@ -147,56 +117,73 @@ async fn check_config_fails_if_the_upgrade_cannot_write_its_files() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_merges_with_a_store_only_after_its_upgrade() {
-    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
-    portal.unpack(&fixture("0.6.0"), BACKUP_FILE);
-    assert_refused_unchanged(&portal, RESTORE_OVER_STORE, "run `postern upgrade`").await;
+    let fixture = Fixture::of(11, Embedded);
+    let portal = Installation::with_store(&fixture, Embedded).await;
+    fixture.unpack(BACKUP_FILE, &portal.path(BACKUP_FILE));
+    let restore = ["restore", "--replace", BACKUP_FILE];
+    assert_refused_unchanged(&portal, &restore, NEEDS_UPGRADE).await;
 
-    assert!(String::from_utf8_lossy(&portal.run(&["upgrade"])).contains("CHANGELOG.md"));
+    assert!(portal.run(&["upgrade"]).contains("CHANGELOG.md"));
 
-    assert!(String::from_utf8_lossy(&portal.run(RESTORE_OVER_STORE)).contains("in the newer store: 8"));
+    let accounts = list(&portal.run_json(&["accounts", "list"])).len();
+    let report = portal.run(&restore);
+    assert!(report.contains(&format!("in the newer store: {accounts}")), "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn access_review_works_between_the_upgrade_and_the_first_start() {
-    let portal = Installation::with_store_of(&fixture("0.6.0")).await;
+async fn old_files_in_the_backup_folder_stay_and_hinder_neither_backups_nor_restores() {
+    for version in [3, 8] {
+        let fixture = Fixture::of(version, Embedded);
+        let mut portal = Installation::with_store(&fixture, Embedded).await;
+        fixture.unpack(BACKUP_FOLDER, &portal.path(BACKUP_FOLDER));
+        let files = fs::read_dir(portal.path(BACKUP_FOLDER)).expect("a directory");
+        let old_files: Vec<_> = files.map(|file| file.expect("an entry").path()).collect();
 
-    portal.run(&["upgrade"]);
+        portal.run(&["upgrade"]);
+        portal.run(&["backup", BACKUP_FOLDER]);
+        portal.run(&["restore", "--check", BACKUP_FOLDER]);
 
-    assert!(String::from_utf8_lossy(&portal.run(&["apps", "access"])).contains("@example."));
+        portal.advance(2 * 24 * 60 * 60);
+        portal.process.start_again();
+        portal.process.wait_for_any(&["backup made"]);
+        portal.process.stop();
+
+        portal.run(&["restore", "--check", BACKUP_FOLDER]);
+        assert!(old_files.iter().all(|file| file.exists()), "version {version}");
+    }
 }
 
-mod slow {
-    use super::*;
+#[tokio::test(flavor = "multi_thread")]
+async fn redis_is_not_upgraded_while_an_instance_runs() {
+    let portal = Installation::of_version(12, Redis).await;
+    let (store, now) = (portal.process.store().await, portal.timestamp());
+    let lease = Key::new("0123456789abcdef", "instance");
+    store.put(lease.clone(), Vec::new(), None, now).await.expect("a store");
 
-    #[tokio::test(flavor = "multi_thread")]
-    async fn store_of_every_release_signs_in_with_every_factor_on_redis() {
-        for folder in RELEASES.map(fixture) {
-            let portal = redis_with_store_of(&folder, StoreKind::Redis).await;
-            portal.run(&["upgrade"]);
-            verify(portal, &folder, Source::Store).await;
-        }
-    }
+    assert_refused_unchanged(&portal, &["upgrade"], "stop the portal on all machines").await;
 
-    #[tokio::test(flavor = "multi_thread")]
-    async fn store_of_every_release_signs_in_with_every_factor_on_redis_cluster() {
-        for folder in RELEASES.map(fixture) {
-            let portal = redis_with_store_of(&folder, StoreKind::RedisCluster).await;
-            portal.run(&["upgrade"]);
-            verify(portal, &folder, Source::Store).await;
-        }
-    }
+    store.remove(&lease, now).await.expect("a store");
+    assert_eq!(portal.run_json(&["upgrade"])["upgraded"], true);
+}
 
-    #[tokio::test(flavor = "multi_thread")]
-    async fn redis_is_upgraded_only_by_the_command_and_without_instances() {
-        let portal = redis_with_store_of(&fixture("0.6.0"), StoreKind::Redis).await;
-        let store = portal.process.store().await;
-        assert_refused_unchanged(&portal, &["serve"], "run `postern upgrade`").await;
+#[tokio::test(flavor = "multi_thread")]
+async fn leftovers_of_an_upgrade_that_was_taken_back_do_not_affect_the_next() {
+    let mut abandoned = Installation::of_version(7, Redis).await;
+    abandoned.run(&["upgrade"]);
+    abandoned.process.start_again();
+    abandoned.process.wait_for_any(&["backup made"]);
+    abandoned.pass_email_step(&mut abandoned.browser(), "abandoned@example.org").await;
+    abandoned.process.stop();
+    // A restore by the old release leaves the keys that it does not know, except for the stamp.
+    let mut leftovers = abandoned.redis().values().await;
+    leftovers.retain(|key, _| (key.contains("/~") || key.contains(":journal")) && !key.ends_with(":version"));
+    // The windows of rate limits stay, and soon expire.
+    leftovers.retain(|key, _| !key.contains(":w:"));
+    let (clean, portal) = (Installation::of_version(7, Redis).await, Installation::of_version(7, Redis).await);
+    portal.redis().insert(leftovers).await;
 
-        let lease = Key::new("0123456789abcdef", "instance");
-        put(&portal, lease.clone(), "").await;
-        assert_refused_unchanged(&portal, &["upgrade"], "stop the portal on all machines").await;
+    clean.run(&["upgrade"]);
+    portal.run(&["upgrade"]);
 
-        store.remove(&lease, NOW).await.expect("a store");
-        assert_eq!(portal.run_json(&["upgrade"])["upgraded"], true);
-    }
+    Contents::decrypted(&portal).await.assert_same_as(&Contents::decrypted(&clean).await, "with leftovers");
 }
