@@ -20,12 +20,13 @@ use url::Url;
 use super::backup::Backup;
 use super::bucket::{Bucket, BucketError, Listing};
 use super::catalog::BackupCatalog;
+use super::commits::HistoryCommits;
 use super::files::{
     create_dir_for_service, first_commit_in_name, is_journal, is_locked, is_named_after, is_same_lineage,
     number_in_name,
 };
 use super::health::BackupHealth;
-use super::journal::{HistoryCommits, JournalCoverage, move_aside};
+use super::journal::{JournalCoverage, move_aside};
 use super::loss::{DataLoss, LossDetector};
 use super::replay::{Replay, ReplayError};
 

@@ -15,6 +15,7 @@
 mod backup;
 mod bucket;
 mod catalog;
+mod commits;
 mod directory;
 mod disk;
 mod export;
@@ -34,6 +35,7 @@ mod schedule;
 pub use backup::Backup;
 pub use bucket::{Bucket, BucketError, Listing};
 pub use catalog::{BackupCatalog, Branch, highest_number};
+pub use commits::{HistoryCommits, VerifyHash};
 pub use directory::{BackupDirectory, find_later_changes};
 pub use export::{BackupSource, Contents, Export, write_backup};
 pub use files::{
@@ -42,8 +44,8 @@ pub use files::{
 };
 pub use format::{Decoder, Encoder, FormatError, Header, frame, read_frame};
 pub use health::{BackupFailures, BackupHealth};
-pub use journal::{Commits, Entry, HistoryCommits, VerifyHash};
+pub use journal::Entry;
 pub use loss::DataLoss;
 pub use offline::write_offline_backup;
-pub use replay::{Replay, ReplayError, ReplayOutcome};
+pub use replay::{Commits, Replay, ReplayError, ReplayOutcome};
 pub use schedule::BackupSchedule;

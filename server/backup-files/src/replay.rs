@@ -6,7 +6,23 @@ use postern_core::port::{Content, LoadedRecord, LogEntry, Revision, StoreError};
 use postern_store::Change;
 
 use super::format::{FormatError, Header};
-use super::journal::Commits;
+use super::journal::Entry;
+
+/// The source of the commits that a [`Replay`] applies.
+pub trait Commits {
+    /// Calls `visit` for each commit after `backup`, in order, up to the commit `last`. Returns the length in bytes of
+    /// an incomplete write at the end of the journal, or 0.
+    ///
+    /// # Errors
+    ///
+    /// Fails at the first commit that is missing or damaged, or for which `visit` fails.
+    fn for_each(
+        &self,
+        backup: &Header,
+        last: Option<u64>,
+        visit: &mut dyn FnMut(Entry) -> Result<(), StoreError>,
+    ) -> Result<u64, ReplayError>;
+}
 
 /// The inputs for replaying the journal on top of `backup`.
 pub struct Replay<'a> {
@@ -136,9 +152,9 @@ mod tests {
 
     use super::*;
     use crate::catalog::BackupCatalog;
+    use crate::commits::HistoryCommits;
     use crate::format::{encode, frame};
     use crate::journal::tests::sealer;
-    use crate::journal::{Entry, HistoryCommits};
 
     fn day(number: i64) -> Timestamp {
         Timestamp::from_secs(number * 86_400)

@@ -5,7 +5,7 @@ use redb::backends::InMemoryBackend;
 use tempfile::TempDir;
 
 use super::*;
-use crate::journal::HistoryCommits;
+use crate::commits::HistoryCommits;
 use crate::journal::tests::{FakeStore, sealer};
 use crate::replay::Replay;
 

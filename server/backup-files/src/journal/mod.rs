@@ -11,13 +11,11 @@
 //! After each sync comes a [mark](entry::sync_mark), which is not hashed. Damage before a mark is corruption. Damage
 //! after the last one is a write that a power cut has torn.
 
-mod commits;
 mod entry;
 mod file;
 mod reader;
 mod writer;
 
-pub use commits::{Commits, HistoryCommits, VerifyHash};
 pub use entry::Entry;
 pub(crate) use file::{JournalFile, journals_after, last_gap, list_journals, move_aside};
 pub(crate) use reader::JournalReader;

@@ -5,31 +5,13 @@ use std::collections::BTreeMap;
 use postern_backup::History;
 use postern_core::port::StoreError;
 
-use super::entry::Entry;
-use super::file::journals_after;
-use super::reader::JournalReader;
-use crate::catalog::BackupCatalog;
-use crate::format::Header;
-use crate::replay::ReplayError;
+use super::catalog::BackupCatalog;
+use super::format::Header;
+use super::journal::{Entry, JournalReader, journals_after};
+use super::replay::{Commits, ReplayError};
 
 /// A function that receives a computed hash and the encrypted hash from a file, and returns whether they match.
 pub type VerifyHash<'a> = &'a dyn Fn(&[u8; 32], &[u8]) -> bool;
-
-/// The source of the commits that a [`Replay`](crate::Replay) applies.
-pub trait Commits {
-    /// Calls `visit` for each commit after `backup`, in order, up to the commit `last`. Returns the length in bytes of
-    /// an incomplete write at the end of the journal, or 0.
-    ///
-    /// # Errors
-    ///
-    /// Fails at the first commit that is missing or damaged, or for which `visit` fails.
-    fn for_each(
-        &self,
-        backup: &Header,
-        last: Option<u64>,
-        visit: &mut dyn FnMut(Entry) -> Result<(), StoreError>,
-    ) -> Result<u64, ReplayError>;
-}
 
 /// The commits of one `history`, in a directory that may have journal files of several.
 pub struct HistoryCommits<'a> {
