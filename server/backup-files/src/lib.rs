@@ -3,7 +3,7 @@
 //!
 //! A journal records what changes in either store between backups, for point-in-time recovery.
 //!
-//! Files of an earlier format are left alone: they are neither read nor pruned. `postern-upgrade` reads them for a
+//! Files of an earlier format are left alone: they are neither read nor pruned. `postern-migrations` reads them for a
 //! restore.
 //!
 //! Every function that uses the store fails if the store is unavailable. The `# Errors` sections do not repeat this.

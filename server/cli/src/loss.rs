@@ -37,7 +37,7 @@ pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
     let mut is_recorded = false;
     if config.store().is_shared() || (config.store().exists() && Connection::open(&config.data_dir).await?.is_none()) {
         let open_store = config.store().open_for_upgrade().await?;
-        let store = &*postern_upgrade::readable(&open_store).await?;
+        let store = &*postern_migrations::readable(&open_store).await?;
         let keys = config.existing_master_keys()?;
         let now = SystemClock.now();
         let needs_upgrade = match postern_backup::check(store, &keys, None, HAS_ORGANISATION, now).await {

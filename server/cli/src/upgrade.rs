@@ -15,9 +15,9 @@ use postern_core::port::{Clock as _, Store};
 use postern_core::rules::AllowListEntry;
 use postern_core::seal::MasterBytes;
 use postern_identity::people::tables::rebuild_marker;
+use postern_migrations::{Context, FirstFile, NotUpgraded, Upgrade, files};
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::{OpenStore, StoreConfig, check_no_instances};
-use postern_upgrade::{Context, FirstFile, NotUpgraded, Upgrade, files};
 use serde_json::json;
 
 use crate::loss::check_not_behind;
@@ -138,7 +138,7 @@ pub(crate) fn context(config: &Config, keys: &[MasterBytes], now: Timestamp) -> 
 
 /// Returns the upgrade that the store needs, if any. Writes nothing.
 pub(crate) async fn find(config: &Config, store: &OpenStore, now: Timestamp) -> Result<Option<Upgrade>> {
-    let readable = postern_upgrade::readable(store).await?;
+    let readable = postern_migrations::readable(store).await?;
     check_build(&*readable, HAS_ORGANISATION, now).await?;
     match check_layout(&*readable, now).await {
         Err(OpenError::NeedsUpgrade) => {}
@@ -185,7 +185,7 @@ async fn back_up_and_migrate(
     trigger: Trigger,
     now: Timestamp,
 ) -> Result<Option<UpgradeReport>> {
-    if trigger == Trigger::Start && !is_copy && !postern_upgrade::is_outdated(&*store.store(), now).await? {
+    if trigger == Trigger::Start && !is_copy && !postern_migrations::is_outdated(&*store.store(), now).await? {
         return Ok(None);
     }
     if config.is_deployment() {

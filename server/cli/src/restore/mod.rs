@@ -19,9 +19,9 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
 use postern_identity::audit::{Action, ActorKind};
+use postern_migrations::is_outdated;
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
-use postern_upgrade::is_outdated;
 
 use self::report::{print_copy_report, print_report, print_undone_changes};
 use self::source::{Source, require_partial_flag};

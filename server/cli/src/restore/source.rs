@@ -16,8 +16,8 @@ use postern_backup_files::{
 };
 use postern_config::Config;
 use postern_core::model::Timestamp;
-use postern_upgrade::files::{AllCommits, is_old_journal, open_backup, read_backup, read_catalog};
-use postern_upgrade::{is_known_version, migrate};
+use postern_migrations::files::{AllCommits, is_old_journal, open_backup, read_backup, read_catalog};
+use postern_migrations::{is_known_version, migrate};
 
 use crate::output::outln;
 use crate::{progress, upgrade};
