@@ -67,8 +67,12 @@ test("replaced secret keeps the codes, and the old one says that it was replaced
 
   await otherDevice.reload();
   await otherDevice.expectLocked();
-  await otherDevice.openWith(oldSecret);
-  await otherDevice.expectStatus("This vault’s secret was replaced.");
+
+  // The reloaded tab clears its field when it learns of the replacement, so type the old secret elsewhere.
+  const { vault: thirdDevice } = await newVisitor();
+  await thirdDevice.open();
+  await thirdDevice.openWith(oldSecret);
+  await thirdDevice.expectStatus("This vault’s secret was replaced.");
 });
 
 test(
