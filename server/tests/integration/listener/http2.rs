@@ -179,7 +179,8 @@ async fn connection_closes_at_idle_timeout() {
 #[tokio::test(flavor = "multi_thread")]
 async fn connection_closes_at_request_limit() {
     let idle = Duration::from_hours(1);
-    let portal = TlsApp::open(ConnectionLimits { idle, requests: 2, ..ConnectionLimits::default() }).await;
+    let portal =
+        TlsApp::open(ConnectionLimits { idle, header: idle, requests: 2, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;
 
     for _ in 0..2 {
