@@ -147,7 +147,7 @@ pub(crate) async fn find(config: &Config, store: &OpenStore, now: Timestamp) -> 
 
     let context = context(config, &config.existing_master_keys()?, now)?;
     let expected = postern_store::read_marker(&config.data_dir)?;
-    Ok(Upgrade::find(store, context, expected.as_deref(), HAS_ORGANISATION).await?)
+    Ok(Upgrade::find(store, context, expected.as_deref()).await?)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -58,20 +58,14 @@ pub struct Upgrade {
 
 impl Upgrade {
     /// Returns the upgrade that the store needs, or `None` if the store is empty or has the current version. Nothing is
-    /// written. `expected` is the previously seen store ID, if any, and `has_organisation` says whether this is the full
-    /// build.
+    /// written. `expected` is the previously seen store ID, if any.
     ///
     /// # Errors
     ///
     /// Fails if the store could not be opened even after an upgrade.
-    pub async fn find(
-        store: &OpenStore,
-        context: Context,
-        expected: Option<&str>,
-        has_organisation: bool,
-    ) -> Result<Option<Self>, OpenError> {
+    pub async fn find(store: &OpenStore, context: Context, expected: Option<&str>) -> Result<Option<Self>, OpenError> {
         let first_names = FirstNames::find(store).await?;
-        let found = Self::find_in(store.store(), first_names, context, expected, has_organisation).await?;
+        let found = Self::find_in(store.store(), first_names, context, expected).await?;
         Ok(found.map(|upgrade| Self { redis: store.raw_redis(), ..upgrade }))
     }
 
@@ -80,7 +74,6 @@ impl Upgrade {
         first_names: Option<Arc<FirstNames>>,
         context: Context,
         expected: Option<&str>,
-        has_organisation: bool,
     ) -> Result<Option<Self>, OpenError> {
         let now = context.now;
         let current = store.load(&version_key(), now).await?;
@@ -95,7 +88,6 @@ impl Upgrade {
         if !versions::is_known_version(found.version) {
             return Err(OpenError::UnsupportedVersion(found.version.to_string()));
         }
-        versions::check_build(found.version, has_organisation)?;
         check_identity(source, Some(&context.sealer), expected, now).await?;
 
         load_settled_time(source, &context.sealer, now).await;

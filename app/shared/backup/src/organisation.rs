@@ -11,7 +11,10 @@ use postern_core::port::Store;
 use postern_identity::Backend;
 
 use super::tables::organisation_marker;
-use super::version::OpenError;
+use super::version::{OpenError, Stamp};
+
+/// Stores below this version count as marked, because their upgrade marks them.
+const FIRST_VERSION_WITH_MARKER: u32 = 12;
 
 /// Marks the store as one that the full build has used. Writes nothing if it has the marker already.
 pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError> {
@@ -25,9 +28,14 @@ pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError>
 ///
 /// # Errors
 ///
-/// [`OpenError::UsedByOrganisation`] if this is the small build, and the store has the marker.
+/// [`OpenError::UsedByOrganisation`] if this is the small build, and the store has the marker or would get it.
 pub async fn check_build(store: &dyn Store, has_organisation: bool, now: Timestamp) -> Result<(), OpenError> {
-    if !has_organisation && store.load(&organisation_marker(), now).await?.is_some() {
+    if has_organisation {
+        return Ok(());
+    }
+
+    let is_older = Stamp::load(store, now).await?.is_some_and(|stamp| stamp.version < FIRST_VERSION_WITH_MARKER);
+    if is_older || store.load(&organisation_marker(), now).await?.is_some() {
         return Err(OpenError::UsedByOrganisation);
     }
     Ok(())

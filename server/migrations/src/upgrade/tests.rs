@@ -42,7 +42,7 @@ async fn outdated() -> Arc<MemoryStore> {
 }
 
 async fn find(store: &Arc<MemoryStore>, now: Timestamp) -> Result<Upgrade> {
-    Upgrade::find_in(store.clone(), None, test_context(now), None, true).await?.context("no upgrade is needed")
+    Upgrade::find_in(store.clone(), None, test_context(now), None).await?.context("no upgrade is needed")
 }
 
 async fn upgrade(store: &Arc<MemoryStore>, now: Timestamp) -> Result<()> {
@@ -145,7 +145,7 @@ async fn upgrade_with_a_new_master_key_is_neither_finished_nor_opened_without_it
     for calls in 0.. {
         store.restore_snapshot(&snapshot);
         let context = Context::new(&both, Arc::new(SeededEntropy::new(9)), NOW, Vec::new()).expect("a master key");
-        let found = Upgrade::find_in(store.clone(), None, context, None, true).await.expect("a store");
+        let found = Upgrade::find_in(store.clone(), None, context, None).await.expect("a store");
         store.fail_after(calls);
         let result = found.expect("an outdated store").run(&test_scratch(), |_| {}).await;
         store.set_down(false);

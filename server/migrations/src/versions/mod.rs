@@ -19,8 +19,6 @@ use postern_core::port::Key;
 
 use crate::data::{Context, Data, Table};
 
-pub(crate) use v11::check_build;
-
 struct Version {
     number: u32,
     /// The release that wrote it.

@@ -1,7 +1,6 @@
 //! From store version 11 (0.6.0) to 12, which introduced the small build.
 
 use anyhow::Result;
-use postern_backup::OpenError;
 use postern_core::port::Key;
 use rmpv::Value;
 
@@ -10,9 +9,4 @@ use crate::data::Data;
 /// Marks the store as used by the full build, because it may depend on single sign-on and the directory.
 pub fn migrate(data: &Data<'_>) -> Result<()> {
     data.put(&Key::new("identity:demo", "organisation-marker"), &Value::Nil, None)
-}
-
-/// Keeps the small build from upgrading a store that it would then refuse to open.
-pub const fn check_build(version: u32, has_organisation: bool) -> Result<(), OpenError> {
-    if has_organisation || version > 11 { Ok(()) } else { Err(OpenError::UsedByOrganisation) }
 }
