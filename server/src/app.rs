@@ -103,8 +103,7 @@ impl App {
         let certificate =
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.internal_hosts)?;
 
-        let is_upgraded = Box::pin(postern_cli::upgrade_at_start(config, platform.clock.now())).await?;
-        let mut store = config.store().open_with_retry().await?;
+        let (mut store, is_upgraded) = Box::pin(postern_cli::open_at_start(config, platform.clock.now())).await?;
         // A demo or a portal on localhost runs on any Redis. `postern doctor` still gives its advice everywhere.
         if config.is_deployment() {
             store.require_durability().await?;

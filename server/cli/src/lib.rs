@@ -68,7 +68,7 @@ pub use portal::{CommandServices, Portal};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
 pub use startup::{announce_empty_store, explain_open_error, listen, startup_summary};
-pub use upgrade::upgrade_at_start;
+pub use upgrade::open_at_start;
 
 /// The version of Postern, including the commit in a release build.
 const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), env!("BUILD_COMMIT"));

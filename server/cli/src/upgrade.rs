@@ -15,7 +15,7 @@ use postern_core::port::{Clock as _, Store};
 use postern_core::rules::AllowListEntry;
 use postern_core::seal::MasterBytes;
 use postern_identity::people::tables::rebuild_marker;
-use postern_migrations::{Context, FirstFile, NotUpgraded, Upgrade, files};
+use postern_migrations::{Context, FirstFile, NotUpgraded, Upgrade, files, is_outdated};
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::{OpenStore, StoreConfig, check_no_instances};
 use serde_json::json;
@@ -51,7 +51,8 @@ struct UpgradeReport {
 pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, prints_json: bool) -> Result<()> {
     ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
     let spinner = progress::spinner("Upgrading");
-    let report = upgrade_any_layout(config, Trigger::Command { uploads }, SystemClock.now()).await?;
+    let opened = config.store().open_for_upgrade().await;
+    let report = upgrade_any_layout(config, opened, Trigger::Command { uploads }, SystemClock.now()).await?;
     drop(spinner);
     let rebuilt = rebuild_indexes(portal, config).await;
     let is_rebuilt =
@@ -94,25 +95,28 @@ async fn rebuild_indexes(portal: &dyn Portal, config: &Config) -> Result<bool> {
     Ok(true)
 }
 
-/// Upgrades the embedded store when the portal starts, or finishes an interrupted upgrade. Returns whether it needed
-/// either. Redis is left alone, because the operator must first stop the other instances. The backup is uploaded in the
-/// background, because a start never waits for the bucket.
+/// Opens the store for serving. Upgrades the embedded store first, or finishes an interrupted upgrade, and returns
+/// whether it needed either. Redis is left alone, because the operator must first stop the other instances. The backup
+/// is uploaded in the background, because a start never waits for the bucket.
 ///
 /// # Errors
 ///
 /// Fails if the store cannot be opened or written, or the backup cannot be made. Also fails if this process is a demo and
 /// the store belongs to a real portal, or the other way round.
-pub async fn upgrade_at_start(config: &Config, now: Timestamp) -> Result<bool> {
-    if config.store().is_shared() || !config.store().exists() {
-        return Ok(false);
-    }
+pub async fn open_at_start(config: &Config, now: Timestamp) -> Result<(OpenStore, bool)> {
+    let opened = match config.store().open_with_retry().await {
+        opened if config.store().is_shared() => return Ok((opened?, false)),
+        Ok(store) if !is_outdated(&*store.store(), now).await? => return Ok((store, false)),
+        opened => opened,
+    };
 
-    let is_upgraded = upgrade_any_layout(config, Trigger::Start, now).await?.is_some();
+    let is_upgraded = upgrade_any_layout(config, opened, Trigger::Start, now).await?.is_some();
     if is_upgraded {
         tracing::warn!(version = STORE_VERSION, advice = ADVICE, "the store was upgraded");
         tokio::spawn(upload_and_log(config.clone()));
     }
-    Ok(is_upgraded)
+    // The upgrade has closed the store, and may have replaced its file.
+    Ok((config.store().open_with_retry().await?, is_upgraded))
 }
 
 async fn upload_and_log(config: Config) {
@@ -156,8 +160,13 @@ enum Trigger {
     Command { uploads: bool },
 }
 
-async fn upgrade_any_layout(config: &Config, trigger: Trigger, now: Timestamp) -> Result<Option<UpgradeReport>> {
-    let error = match config.store().open_for_upgrade().await {
+async fn upgrade_any_layout(
+    config: &Config,
+    opened: Result<OpenStore, postern_store::OpenError>,
+    trigger: Trigger,
+    now: Timestamp,
+) -> Result<Option<UpgradeReport>> {
+    let error = match opened {
         Ok(store) => return back_up_and_migrate(config, &store, false, trigger, now).await,
         Err(error) => error,
     };
@@ -185,9 +194,6 @@ async fn back_up_and_migrate(
     trigger: Trigger,
     now: Timestamp,
 ) -> Result<Option<UpgradeReport>> {
-    if trigger == Trigger::Start && !is_copy && !postern_migrations::is_outdated(&*store.store(), now).await? {
-        return Ok(None);
-    }
     if config.is_deployment() {
         store.check_replica_setting().await?;
     }

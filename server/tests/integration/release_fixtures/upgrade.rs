@@ -11,6 +11,15 @@ use super::installation::{BEFORE_UPGRADE, Installation, list};
 use super::refusals::{NEEDS_UPGRADE, assert_refused_unchanged};
 use super::verify::{Source, verify};
 
+/// Returns a portal whose upgrade has stopped just before the rebuild of the indexes.
+async fn upgraded_without_rebuild() -> Installation {
+    let portal = Installation::of_version(11, Embedded).await;
+    let opened = postern_cli::open_at_start(&portal.process.config(), portal.timestamp()).await;
+    let (_, is_upgraded) = opened.expect("an upgrade");
+    assert!(is_upgraded);
+    portal
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn store_that_several_releases_have_upgraded_keeps_the_whole_organisation() {
     let fixture = Fixture::upgraded_by_0_6_0();
@@ -79,8 +88,7 @@ async fn access_review_works_between_the_upgrade_and_the_first_start() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn access_review_is_complete_after_an_upgrade_that_did_not_rebuild_the_indexes() {
-    let portal = Installation::of_version(11, Embedded).await;
-    assert!(postern_cli::upgrade_at_start(&portal.process.config(), portal.timestamp()).await.expect("an upgrade"));
+    let portal = upgraded_without_rebuild().await;
 
     assert!(portal.run(&["apps", "access"]).contains("# End of the access review"));
 }
