@@ -15,7 +15,7 @@ use postern_core::port::{Clock as _, Store};
 use postern_core::rules::AllowListEntry;
 use postern_core::seal::MasterBytes;
 use postern_identity::people::tables::rebuild_marker;
-use postern_migrations::{Context, FirstFile, NotUpgraded, Upgrade, files, is_outdated};
+use postern_migrations::{Context, FirstFile, NotUpgraded, REBUILD_AFTER_UPGRADE, Upgrade, files, is_outdated};
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::{OpenStore, StoreConfig, check_no_instances};
 use serde_json::json;
@@ -80,11 +80,12 @@ pub(crate) async fn run(portal: &dyn Portal, config: &Config, uploads: bool, pri
     Ok(())
 }
 
-/// Rebuilds the store's indexes if this run or an interrupted one has asked for that. The portal would do it when it
-/// starts, but commands that run before then need the indexes too. Returns whether it has done so.
+/// Rebuilds the store's indexes if this upgrade or an interrupted one has asked for that. The portal would do it when
+/// it starts, but commands that run before then need the indexes too. Returns whether it has done so.
 async fn rebuild_indexes(portal: &dyn Portal, config: &Config) -> Result<bool> {
     let store = config.store().open().await?;
-    if store.store().load(&rebuild_marker(), SystemClock.now()).await?.is_none() {
+    let marker = store.store().load(&rebuild_marker(), SystemClock.now()).await?;
+    if marker.is_none_or(|marker| marker.value != REBUILD_AFTER_UPGRADE) {
         return Ok(false);
     }
 

@@ -20,5 +20,5 @@ mod versions;
 
 pub use data::Context;
 pub use layouts::{FirstFile, is_outdated, readable};
-pub use upgrade::{NotUpgraded, Upgrade};
+pub use upgrade::{NotUpgraded, REBUILD_AFTER_UPGRADE, Upgrade};
 pub use versions::{is_known_version, migrate};

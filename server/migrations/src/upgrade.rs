@@ -36,6 +36,9 @@ use crate::versions;
 /// Scans see the store from this time, at which nothing has expired. The clock may be wrong just after a boot.
 const EPOCH: Timestamp = Timestamp::from_millis(0);
 
+/// The value that an upgrade gives the [`rebuild_marker`]. A restore leaves that marker empty.
+pub const REBUILD_AFTER_UPGRADE: &[u8] = b"upgrade";
+
 const UNFINISHED: &str = "the upgrade is unfinished";
 
 /// The context of an error after which the store is as it was found.
@@ -175,7 +178,7 @@ impl Upgrade {
         self.load_jobs(&jobs, &removals).await?;
 
         versions::migrate_with_jobs(&values, &jobs, self.found.version, &self.context)?;
-        values.insert(&rebuild_marker(), &record(Vec::new(), None))?;
+        values.insert(&rebuild_marker(), &record(REBUILD_AFTER_UPGRADE.to_vec(), None))?;
 
         self.keep_only_changes(&values, &removals).await?;
         let puts = values.select(|key| *key != version_key()).map(|value| Ok(Change::Put(value?)));

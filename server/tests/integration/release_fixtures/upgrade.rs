@@ -3,6 +3,7 @@
 use std::fs;
 
 use postern_core::port::Key;
+use postern_identity::people::tables::rebuild_marker;
 
 use super::contents::Contents;
 use super::fixture::StoreKind::{Embedded, Redis};
@@ -91,6 +92,17 @@ async fn access_review_is_complete_after_an_upgrade_that_did_not_rebuild_the_ind
     let portal = upgraded_without_rebuild().await;
 
     assert!(portal.run(&["apps", "access"]).contains("# End of the access review"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unfinished_rebuild_counts_as_an_upgrade_unless_a_restore_has_asked_for_it() {
+    let portal = upgraded_without_rebuild().await;
+    assert!(portal.run(&["upgrade"]).starts_with("Upgraded. The backup that the interrupted run made"));
+
+    // A restore leaves this marker if it is killed during its rebuild.
+    portal.process.store().await.put(rebuild_marker(), Vec::new(), None, portal.timestamp()).await.expect("a store");
+
+    assert_eq!(portal.run(&["upgrade"]), "The store needs no upgrade.\n");
 }
 
 #[tokio::test(flavor = "multi_thread")]
