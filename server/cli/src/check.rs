@@ -53,7 +53,7 @@ pub async fn probe_store(config: &Config) -> Result<String> {
     let now = SystemClock.now();
     postern_backup::check_build(store, HAS_ORGANISATION, now).await?;
     upgrade::check_owner(config, store, now).await?;
-    if is_embedded && upgrade::find(config, &open_store, now).await?.is_some() {
+    if is_embedded && upgrade::find(config, &open_store, &master_keys, now).await?.is_some() {
         check_not_behind(config, store, &master_keys).await?;
         check_upgrade_folders(config)?;
         return Ok("the master key opens the embedded store, and the next start upgrades it".to_owned());

@@ -142,15 +142,21 @@ pub(crate) fn context(config: &Config, keys: &[MasterBytes], now: Timestamp) -> 
 }
 
 /// Returns the upgrade that the store needs, if any. Writes nothing.
-pub(crate) async fn find(config: &Config, store: &OpenStore, now: Timestamp) -> Result<Option<Upgrade>> {
+pub(crate) async fn find(
+    config: &Config,
+    store: &OpenStore,
+    keys: &[MasterBytes],
+    now: Timestamp,
+) -> Result<Option<Upgrade>> {
     let readable = postern_migrations::readable(store).await?;
     check_build(&*readable, HAS_ORGANISATION, now).await?;
+    // Only a store that needs an upgrade needs a master key.
     match check_layout(&*readable, now).await {
         Err(OpenError::NeedsUpgrade) => {}
         result => return Ok(result.map(|()| None)?),
     }
 
-    let context = context(config, &config.existing_master_keys()?, now)?;
+    let context = context(config, keys, now)?;
     let expected = postern_store::read_marker(&config.data_dir)?;
     Ok(Upgrade::find(store, context, expected.as_deref()).await?)
 }
@@ -198,7 +204,8 @@ async fn back_up_and_migrate(
     if config.is_deployment() {
         store.check_replica_setting().await?;
     }
-    let Some(upgrade) = find(config, store, now).await? else { return Ok(None) };
+    let keys = config.existing_master_keys()?;
+    let Some(upgrade) = find(config, store, &keys, now).await? else { return Ok(None) };
     if trigger == Trigger::Start {
         check_owner(config, upgrade.source(), now).await?;
     }
@@ -214,7 +221,6 @@ async fn back_up_and_migrate(
 
     let (mut backup, mut upload) = (None, None);
     if !upgrade.has_begun() {
-        let keys = config.existing_master_keys()?;
         check_not_behind(config, upgrade.source(), &keys).await?;
 
         let dir = backup_dir(config);
