@@ -1,159 +1,157 @@
-//! Makes a fixture of the current version. A release that stores something new should add it here, and to the manifest.
+//! Makes a fixture of the current version, with the history that `README.md` describes. A release that stores something
+//! new should add it here, to the manifest and to the verification.
 
+mod accounts;
+mod admin;
+mod applications;
+mod directory;
+mod factors;
+mod mfa_api;
+mod quorum;
+mod vaults;
+
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use postern_testing::Authenticator;
-use reqwest::Method;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
-use testkit::Phone;
 use testkit::browser::Browser;
-use testkit::mfa_api::validate_path;
 use testkit::process::MASTER_KEY;
-use testkit::service::Service;
 
 use super::fixture::{
-    BACKUP_FILE, BACKUP_FOLDER, CREATED_AT, DATABASE_FILE, Fixture, MANIFEST_FILE, ORIGIN, REDIRECT_URI, REDIS_FILE,
-    STORE_ID_FILE, StoreKind, pack,
+    BACKUP_FILE, BACKUP_FOLDER, CREATED_AT, DATABASE_FILE, Fixture, MANIFEST_FILE, REDIS_FILE, STORE_ID_FILE,
+    StoreKind, pack,
 };
-use super::installation::{Installation, text};
+use super::installation::Installation;
 use super::manifest::Application;
 use super::redis::Redis;
 
-/// Two hardware tokens. Their seeds are in hexadecimal for the import and in Base32 for their codes.
-const TOKENS_CSV: &str = "serial,seed,type\n\
-    TK1,3132333435363738393031323334353637383930,totp\n\
-    TK2,3039383736353433323130393837363534333231,hotp\n";
-const TOTP_TOKEN: &str = "otpauth://totp/TK1?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
-const HOTP_TOKEN: &str = "otpauth://hotp/TK2?secret=GA4TQNZWGU2DGMRRGA4TQNZWGU2DGMRR";
+/// The age of the oldest records, in seconds. An invitation of that age has expired.
+const OLDEST_AGE: u64 = 10 * 24 * 60 * 60;
 
-/// Makes a portal with one account for each kind of factor, and saves it in `folder`.
+/// Makes a portal with every kind of record, and saves it in `folder`.
 pub async fn generate(folder: &Path, store: StoreKind) -> Fixture {
-    let mut portal = Installation::new(MASTER_KEY, CREATED_AT, Redis::empty(store)).await;
-    portal.process.start_again();
-    fs::write(portal.path("tokens.csv"), TOKENS_CSV).expect("a writable directory");
-    portal.run(&["hardware-tokens", "import", "tokens.csv"]);
-    let wiki = portal.run_json(&["apps", "add", "Wiki", "--redirect-uri", REDIRECT_URI, "--level", "1"]);
-    let application = Application::deserialize(&wiki).expect("credentials");
-    let ssh = portal.run_json(&["apps", "add", "SSH", "--radius-client", "127.0.0.1"]);
+    let mut history = History::begin(store).await;
+    history.add_open_applications();
+    history.add_expired_invitation();
+
+    history.portal.process.stop();
+    history.portal.advance(OLDEST_AGE);
+    history.sync_directory();
+    history.portal.process.start_again();
+
+    history.add_account_for_each_factor().await;
+    history.add_restricted_applications();
+    // The portal's cache of applications never ages under a frozen clock.
+    history.portal.process.stop();
+    history.portal.process.start_again();
+
+    history.add_profiles().await;
+    history.add_sessions().await;
+    history.add_invitations().await;
+    history.use_applications().await;
+    history.add_admin().await;
+    history.add_api_keys().await;
+    history.add_vaults().await;
+    history.add_quorums().await;
+    let accounts = history.add_accounts_to_revoke().await;
+
+    history.portal.process.stop();
+    history.portal.process.set("POSTERN_BACKUP_EVERY", "");
+    history.portal.process.start_again();
     // Everything from here on is in the journal.
-    portal.process.wait_for_any(&["backup made"]);
+    history.portal.process.wait_for_any(&["backup made"]);
 
-    let mut accounts = Vec::new();
-    for kind in ["email-code", "totp", "hotp", "totp-token", "hotp-token", "security-key", "passkey", "recovery-code"] {
-        let address = format!("{kind}@example.org");
-        let mut browser = sign_up(&portal, &address).await;
-        let factor = enrol(&portal, &mut browser, &address, kind).await;
-        let (subject, token) = portal.authorize(&mut browser, &application).await;
-        accounts.push(json!({ "address": address, "factor": factor, "subject": subject, "refresh_token": token }));
-    }
-    let manifest = json!({
-        "master_key": MASTER_KEY,
-        "application": { "client_id": application.client_id, "client_secret": application.client_secret },
-        "jwks": portal.browser().get("/oidc/jwks").await.expect(200),
-        "radius_secret": ssh["secret"],
-        "accounts": accounts,
-        "organisation": add_organisation(&portal).await,
-    });
-    portal.process.stop();
+    history.revoke_accounts(accounts).await;
+    history.use_recovery_code().await;
+    history.revoke_application_and_app_password().await;
+    history.revoke_admin_token().await;
+    history.revoke_api_key_and_users().await;
+    history.change_vaults().await;
+    history.sign_up("late").await;
+    let factor = history.enrol("late", "totp").await;
+    history.list("late", factor).await;
 
-    save_files(&portal, folder);
-    fs::write(folder.join(MANIFEST_FILE), format!("{manifest:#}\n")).expect("a writable directory");
+    history.save(folder).await;
     Fixture::read(folder)
 }
 
-async fn sign_up(portal: &Installation, address: &str) -> Browser {
-    let mut browser = portal.browser();
-    portal.pass_email_step(&mut browser, address).await.page(200, "Your applications");
-    browser
+/// A portal, and the manifest of what has been done to it. An account's `name` is the part of its address before the `@`.
+struct History {
+    portal: Installation,
+    /// The browser in which each account has signed up, by its name.
+    browsers: BTreeMap<String, Browser>,
+    /// The manifest, without the following parts.
+    manifest: Value,
+    accounts: Vec<Value>,
+    organisation: Value,
+    profiles: Vec<Value>,
 }
 
-/// Enrols a factor, and returns its entry in the manifest.
-async fn enrol(portal: &Installation, browser: &mut Browser, address: &str, kind: &str) -> Value {
-    match kind {
-        "email-code" => json!({ "kind": kind }),
-        "totp" => json!({ "kind": kind, "uri": enrol_otp(browser, kind, |phone| phone.code_at(CREATED_AT)).await }),
-        "hotp" => {
-            json!({ "kind": kind, "uri": enrol_otp(browser, kind, |phone| phone.hotp_code(0)).await, "counter": 1 })
+impl History {
+    async fn begin(store: StoreKind) -> Self {
+        let mut portal = Installation::new(MASTER_KEY, CREATED_AT - OLDEST_AGE, Redis::empty(store)).await;
+        portal.process.set("POSTERN_ACCOUNTS_DOMAINS", "example.org");
+        portal.process.set("POSTERN_BACKUP_EVERY", "never");
+        portal.process.start_again();
+
+        Self {
+            portal,
+            browsers: BTreeMap::new(),
+            manifest: json!({ "master_key": MASTER_KEY }),
+            accounts: Vec::new(),
+            organisation: json!({}),
+            profiles: Vec::new(),
         }
-        "totp-token" => {
-            portal.run(&["hardware-tokens", "assign", "TK1", address]);
-            confirm_token(browser, [CREATED_AT - 30, CREATED_AT].map(|at| Phone::scan(TOTP_TOKEN).code_at(at))).await;
-            json!({ "kind": "totp", "uri": TOTP_TOKEN })
-        }
-        "hotp-token" => {
-            portal.run(&["hardware-tokens", "assign", "TK2", address]);
-            confirm_token(browser, [0, 1].map(|counter| Phone::scan(HOTP_TOKEN).hotp_code(counter))).await;
-            json!({ "kind": "hotp", "uri": HOTP_TOKEN, "counter": 2 })
-        }
-        "security-key" => register_key(browser, kind, 1).await,
-        "passkey" => register_key(browser, kind, 2).await,
-        "recovery-code" => {
-            enrol_otp(browser, "totp", |phone| phone.code_at(CREATED_AT)).await;
-            let page = browser.post_form("/forms/account/recovery-codes", &[]).await;
-            json!({ "kind": kind, "code": page.texts("#codes code")[0] })
-        }
-        _ => panic!("unknown kind {kind}"),
+    }
+
+    async fn sign_up(&mut self, name: &str) {
+        let mut browser = self.portal.browser();
+        self.portal.pass_email_step(&mut browser, &address(name)).await;
+        assert_eq!(browser.get("/account").await.status, 200, "{name} is not signed in");
+        self.browsers.insert(name.to_owned(), browser);
+    }
+
+    fn browser(&mut self, name: &str) -> &mut Browser {
+        self.browsers.get_mut(name).expect("an account that has signed up")
+    }
+
+    /// Signs an account in to the wiki, and lists it among those that can sign in with `factor`. Returns its entry.
+    async fn list(&mut self, name: &str, factor: Value) -> &mut Value {
+        let wiki = Application::deserialize(&self.manifest["application"]).expect("credentials");
+        let browser = self.browsers.get_mut(name).expect("an account that has signed up");
+        let (claims, token) = self.portal.authorize(browser, &wiki).await;
+
+        let mut account = json!({ "address": address(name), "subject": claims["sub"], "refresh_token": token });
+        account["factor"] = factor;
+        self.accounts.push_mut(account)
+    }
+
+    fn write_file(&self, name: &str, contents: &str) {
+        fs::write(self.portal.path(name), contents).expect("a writable directory");
+    }
+
+    async fn save(self, folder: &Path) {
+        let Self { mut portal, mut manifest, accounts, mut organisation, profiles, .. } = self;
+        manifest["jwks"] = portal.browser().get("/oidc/jwks").await.expect(200);
+        organisation["audit_events"] = portal.run(&["audit", "export"]).lines().count().into();
+        portal.process.stop();
+
+        // A command leaves its emails in the queue.
+        portal.run(&["accounts", "invite", &address("queued")]);
+        organisation["queued_email"] = address("queued").into();
+        save_files(&portal, folder);
+
+        organisation["profiles"] = profiles.into();
+        manifest["accounts"] = accounts.into();
+        manifest["organisation"] = organisation;
+        fs::write(folder.join(MANIFEST_FILE), format!("{manifest:#}\n")).expect("a writable directory");
     }
 }
 
-/// Enrols a TOTP or HOTP factor, and returns its `otpauth:` URI.
-async fn enrol_otp(browser: &mut Browser, kind: &str, first_code: fn(&Phone) -> String) -> String {
-    let uri = text(&browser.api_post(&format!("/{kind}"), json!({})).await.expect(201)["uri"]);
-    let verified = browser.api_post(&format!("/{kind}/verify"), json!({ "otp": first_code(&Phone::scan(&uri)) })).await;
-    assert_eq!(verified.expect(200)["status"], true);
-    uri
-}
-
-async fn confirm_token(browser: &mut Browser, [code, next]: [String; 2]) {
-    let page = browser.open("/account/hardware-token").await;
-    let confirmed =
-        browser.post(&page, "/forms/account/hardware-token", &[("code", &code), ("next_code", &next)]).await;
-    assert_eq!(browser.follow(confirmed).await.status, 200);
-    assert_eq!(browser.get("/account/hardware-token").await.location().as_deref(), Some("/account"));
-}
-
-async fn register_key(browser: &mut Browser, kind: &str, seed: u8) -> Value {
-    let mut key = Authenticator { verifies_user: kind == "passkey", ..Authenticator::new(seed) };
-    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
-    browser.api(Method::PUT, "/security-keys/registration", key.create(&options, ORIGIN, |_| {})).await.expect(201);
-    let Authenticator { count, verifies_user, user_handle, .. } = key;
-    json!({ "kind": kind, "seed": seed, "count": count, "verifies_user": verifies_user, "user_handle": user_handle })
-}
-
-/// Adds a session, revoked accounts, an invitation, a user of the MFA API and a vault. Returns their manifest.
-async fn add_organisation(portal: &Installation) -> Value {
-    let [signed_in, disabled, deleted, invited] =
-        ["signed-in", "disabled", "deleted", "invited"].map(|name| format!("{name}@example.org"));
-    let cookies = sign_up(portal, &signed_in).await.cookies;
-    sign_up(portal, &disabled).await;
-    portal.run(&["accounts", "disable", &disabled]);
-    sign_up(portal, &deleted).await;
-    portal.run(&["accounts", "delete", &deleted, "--yes"]);
-    portal.run(&["accounts", "invite", &invited]);
-
-    let mut http = Browser::api_client(portal.process.address, ORIGIN);
-    let mut service = Service::register(&http, &portal.mail, "shop@example.org").await;
-    let enrolment = service.post("/totp", json!({})).await.expect(200);
-    let (id, uri) = (text(&enrolment["uuid"]), text(&enrolment["otpAuthUrl"]));
-    service.post(&validate_path(&id), json!({ "code": Phone::scan(&uri).code_at(CREATED_AT) })).await.expect(200);
-
-    let entries = json!([{ "name": "Bank", "enc_secret": "ciphertext" }]);
-    let request = http.request(Method::POST, "/api/v1/vault/totps").header("x-user-hash", "fixture");
-    http.send(request.json(&json!({ "totps": entries }))).await.expect(200);
-
-    json!({
-        "applications": ["SSH", "Wiki"],
-        "session": { "address": signed_in, "cookies": cookies },
-        "disabled_account": disabled,
-        "deleted_account": { "address": deleted },
-        "invitations": { "pending": invited },
-        "api_keys": { "working": { "key": service.key, "secret": service.secret } },
-        "api_users": { "totp": { "id": id, "uri": uri } },
-        "vaults": [{ "user_hash": "fixture", "entries": entries }],
-        "audit_events": portal.run(&["audit", "export"]).lines().count(),
-    })
+fn address(name: &str) -> String {
+    format!("{name}@example.org")
 }
 
 fn save_files(portal: &Installation, folder: &Path) {

@@ -72,14 +72,22 @@ pub struct Organisation {
     pub profiles: Vec<Map<String, Value>>,
     /// The names of all applications, sorted.
     pub applications: Vec<String>,
+    /// The serial numbers of all hardware tokens, sorted.
+    pub hardware_tokens: Option<Vec<String>>,
     pub admin_token: Option<String>,
     pub proxy: Option<Proxy>,
     /// An app password for [`Self::proxy_url`].
     app_password: Option<AppPassword>,
     rules_file: Option<RulesFile>,
     pub restricted_application: Option<RestrictedApplication>,
+    /// The custom claims that [`Manifest::application`] gets about some people, by their addresses.
+    pub custom_claims: BTreeMap<String, Map<String, Value>>,
+    pub shared_account: Option<SharedAccount>,
+    pub icon: Option<Icon>,
     pub directory_run: Option<DirectoryRun>,
     pub session: Option<Session>,
+    /// A session that was begun with "Stay signed in".
+    pub staying_session: Option<Session>,
     /// The path and query of an unused "This wasn't me" link.
     pub report_link: Option<String>,
     pub invitations: Invitations,
@@ -143,6 +151,24 @@ pub struct RestrictedApplication {
     pub denied: Vec<String>,
 }
 
+/// A shared account with the TOTP secret in `uri`, and the addresses of some people whom its rule admits or turns away.
+#[derive(Deserialize)]
+pub struct SharedAccount {
+    pub id: String,
+    pub uri: String,
+    pub allowed: Vec<String>,
+    pub denied: Vec<String>,
+}
+
+/// The uploaded icon of an application.
+#[derive(Deserialize)]
+pub struct Icon {
+    /// The address of somebody whose home page shows this icon and no other.
+    pub address: String,
+    /// The file, in Base64url.
+    pub content: String,
+}
+
 /// The addresses of the people whom a sync with the directory has added.
 #[derive(Deserialize)]
 pub struct DirectoryRun {
@@ -203,6 +229,9 @@ pub struct ThrottledAccount {
 #[derive(Deserialize)]
 pub struct ApiKeys {
     pub working: ApiKey,
+    /// Some of the options of the working key.
+    #[serde(default)]
+    pub options: Map<String, Value>,
     pub disabled: Option<ApiKey>,
     pub suspended: Option<ApiKey>,
     /// The key from which the working one has taken over its users.

@@ -37,7 +37,12 @@ pub async fn verify(portal: &Installation, organisation: &Organisation) {
     for key in [&keys.disabled, &keys.suspended, &keys.rotated].into_iter().flatten() {
         assert_eq!(service(key).post("/totp", json!({})).await.status, 401, "{}", key.key);
     }
-    verify_users(&mut service(&keys.working), &organisation.api_users, portal.now).await;
+
+    let mut working = service(&keys.working);
+    verify_users(&mut working, &organisation.api_users, portal.now).await;
+    for (name, value) in &keys.options {
+        assert_eq!(&working.call(Method::GET, "/options", Value::Null).await.expect(200)[name], value, "{name}");
+    }
 }
 
 async fn verify_users(service: &mut Service, users: &ApiUsers, now: u64) {

@@ -2,10 +2,13 @@
 
 use std::fs;
 
+use data_encoding::BASE64URL_NOPAD;
 use serde_json::Value;
+use testkit::Phone;
+use testkit::browser::Browser;
 
 use super::installation::{Installation, list, text};
-use super::manifest::{Factor, Manifest, Organisation, RestrictedApplication};
+use super::manifest::{Account, Factor, Manifest, Organisation, RestrictedApplication};
 use super::verify::Source;
 
 /// Configures the application of an app password, if the fixture's version kept that in a file and not in the store.
@@ -34,6 +37,10 @@ pub fn verify_records(portal: &Installation, organisation: &Organisation, source
     for address in organisation.directory_run.iter().flat_map(|run| &run.people) {
         assert!(!portal.account(address)["directory"].is_null(), "{address} has left the directory");
     }
+    if let Some(serials) = &organisation.hardware_tokens {
+        let tokens = portal.run_json(&["hardware-tokens", "list"]);
+        assert_eq!(&list(&tokens).iter().map(|token| text(&token["serial"])).collect::<Vec<_>>(), serials);
+    }
     verify_applications(portal, organisation);
 }
 
@@ -51,6 +58,31 @@ fn verify_applications(portal: &Installation, organisation: &Organisation) {
     let mut names: Vec<_> = stored.map(|application| text(&application["name"])).collect();
     names.sort();
     assert_eq!(names, organisation.applications);
+}
+
+/// Checks what the proxy application, the shared account and the icon are like for somebody who is signed in.
+pub async fn verify_applications_of(
+    portal: &Installation,
+    organisation: &Organisation,
+    Account { address, .. }: &Account,
+    browser: &mut Browser,
+) {
+    if let Some(proxy) = &organisation.proxy
+        && (proxy.allowed.contains(address) || proxy.denied.contains(address))
+    {
+        assert_eq!(portal.proxy_admits(browser, &proxy.url).await, proxy.allowed.contains(address), "{address}");
+    }
+    if let Some(shared) = &organisation.shared_account
+        && (shared.allowed.contains(address) || shared.denied.contains(address))
+    {
+        let expected = shared.allowed.contains(address).then(|| Phone::scan(&shared.uri).code_at(portal.now));
+        assert_eq!(portal.shared_code(browser, &shared.id).await, expected, "{address}");
+    }
+    if let Some(icon) = organisation.icon.as_ref().filter(|icon| icon.address == *address) {
+        let path = browser.get("/account").await.attribute("img.monogram", "src").expect("an icon");
+        let content = browser.stream(&path).await.bytes().await.expect("a file");
+        assert_eq!(BASE64URL_NOPAD.encode(&content), icon.content);
+    }
 }
 
 /// Checks the ways in besides the factors of accounts.

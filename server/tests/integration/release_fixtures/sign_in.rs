@@ -1,7 +1,7 @@
 //! Signs in to the portal with each kind of factor, and from there to applications.
 
 use reqwest::{Method, RequestBuilder};
-use serde_json::json;
+use serde_json::{Value, json};
 use testkit::Phone;
 use testkit::browser::{Browser, TestResponse};
 use url::{Position, Url};
@@ -51,8 +51,8 @@ impl Installation {
         browser.follow(answer).await
     }
 
-    /// Signs in to an OpenID Connect application. Returns the claim `sub` and a refresh token.
-    pub async fn authorize(&self, browser: &mut Browser, application: &Application) -> (String, String) {
+    /// Signs in to an OpenID Connect application. Returns the claims of userinfo and a refresh token.
+    pub async fn authorize(&self, browser: &mut Browser, application: &Application) -> (Value, String) {
         let query = format!("client_id={}&redirect_uri={REDIRECT_URI}", application.client_id);
         let response = browser.get(&format!("/oidc/authorize?{query}&response_type=code&scope=offline_access")).await;
         let callback = Url::parse(&response.location().expect("a redirect")).expect("the redirect URI");
@@ -60,7 +60,7 @@ impl Installation {
         let grant = [("grant_type", "authorization_code"), ("code", &code), ("redirect_uri", REDIRECT_URI)];
         let tokens = self.request_tokens(application, &grant).await.expect(200);
         let request = browser.request(Method::GET, "/oidc/userinfo").bearer_auth(text(&tokens["access_token"]));
-        (text(&browser.send(request).await.expect(200)["sub"]), text(&tokens["refresh_token"]))
+        (browser.send(request).await.expect(200), text(&tokens["refresh_token"]))
     }
 
     pub async fn refresh(&self, application: &Application, token: &str) -> TestResponse {
@@ -86,6 +86,15 @@ impl Installation {
         let way_back = page.location().or_else(|| page.attribute("main a", "href")).expect("a way back");
         visitor.send(forward_auth(&visitor, &way_back)).await;
         visitor.send(forward_auth(&visitor, url)).await.status == 200
+    }
+
+    /// Returns the current code of a shared account, or `None` if its rule turns the browser away.
+    pub async fn shared_code(&self, browser: &mut Browser, id: &str) -> Option<String> {
+        let page = browser.open(&format!("/account/code?id={id}")).await;
+        if page.status == 403 {
+            return None;
+        }
+        Some(page.texts(".digits").first().expect("a code").replace(' ', ""))
     }
 
     pub async fn accepts_app_password(&self, url: &str, AppPassword { address, password }: &AppPassword) -> bool {

@@ -47,6 +47,7 @@ pub async fn verify(mut portal: Installation, fixture: &Fixture, source: Source)
     mfa_api::verify(&portal, &manifest.organisation).await;
     portal.advance(60);
     verify_radius(&portal, manifest).await;
+    verify_staying_session(&mut portal, manifest, source).await;
 
     let errors: Vec<_> = portal.process.stop().into_iter().filter(|line| line.contains("\"ERROR\"")).collect();
     assert!(errors.is_empty(), "{errors:#?}");
@@ -74,17 +75,17 @@ async fn verify_account(portal: &Installation, fixture: &Fixture, account: &Acco
     let mut browser = browser.unwrap_or_else(|| panic!("{address} cannot sign in"));
 
     if let (Some(application), Some(subject)) = (&manifest.application, subject) {
-        assert_eq!(&portal.authorize(&mut browser, application).await.0, subject, "{address}");
+        let (claims, _) = portal.authorize(&mut browser, application).await;
+        assert_eq!(claims["sub"], *subject, "{address}");
+        for (name, value) in manifest.organisation.custom_claims.get(address).into_iter().flatten() {
+            assert_eq!(&claims[name], value, "the claim {name} of {address}");
+        }
     }
     if let Some(link) = manifest.organisation.vault_link.as_ref().filter(|link| link.address == *address) {
         let links = browser.api_get("/security-keys/vault-ids").await;
         assert!(links.body.contains(&link.wrapped_vault_id), "{links:?}");
     }
-    if let Some(proxy) = &manifest.organisation.proxy
-        && (proxy.allowed.contains(address) || proxy.denied.contains(address))
-    {
-        assert_eq!(portal.proxy_admits(&mut browser, &proxy.url).await, proxy.allowed.contains(address), "{address}");
-    }
+    organisation::verify_applications_of(portal, &manifest.organisation, account, &mut browser).await;
 }
 
 async fn verify_radius(portal: &Installation, manifest: &Manifest) {
@@ -96,6 +97,15 @@ async fn verify_radius(portal: &Installation, manifest: &Manifest) {
             assert_eq!(outcome, Outcome::Accept, "{address}");
         }
     }
+}
+
+async fn verify_staying_session(portal: &mut Installation, manifest: &Manifest, source: Source) {
+    let Some(session) = &manifest.organisation.staying_session else { return };
+    // An ordinary session ends after an idle hour.
+    portal.advance(2 * 60 * 60);
+    let mut browser = portal.browser();
+    browser.cookies.clone_from(&session.cookies);
+    assert_eq!(browser.get("/account").await.status == 200, source == Source::Store, "the session that stays");
 }
 
 /// Checks the whole store, including the records that nobody has used.
