@@ -1,6 +1,7 @@
 //! The Redis store, which several instances can share. Every atomic operation is a script, and all keys except those of
 //! sessions are in one hash slot.
 
+mod batch;
 mod checks;
 mod client;
 mod cluster;
@@ -55,6 +56,7 @@ use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use tokio::sync::watch;
 
+use self::batch::Batch;
 use self::client::Client;
 use self::codec::{arg, time_arg};
 use self::distinct::Distinct;
@@ -91,6 +93,8 @@ const RESERVED: i64 = -1;
 pub struct RedisStore {
     pub(crate) primaries: Primaries,
     names: KeyNames,
+    attempts: Batch,
+    counts: Batch,
     fence: Arc<OnceLock<Fence>>,
     bookmark: Arc<Bookmark>,
     /// The count of journaled commits that the last poll has seen.
@@ -133,6 +137,8 @@ impl RedisStore {
     fn new(primaries: Primaries, bookmark: Bookmark) -> Self {
         Self {
             names: primaries.names.clone(),
+            attempts: Batch::new(&primaries, &scripts::ATTEMPT),
+            counts: Batch::new(&primaries, &scripts::COUNT),
             primaries,
             fence: Arc::default(),
             bookmark: Arc::new(bookmark),
@@ -371,8 +377,7 @@ impl Store for RedisStore {
         ];
         let keys = vec![self.names.name(Kind::Count, count), self.names.name(Kind::Record, record)];
 
-        let (status, number, record): (String, i64, Option<Vec<u8>>) =
-            self.primaries.run(&scripts::ATTEMPT, keys, args).await?;
+        let (status, number, record): (String, i64, Option<Vec<u8>>) = self.attempts.call(keys, args).await?;
         match (status.as_str(), number) {
             ("go", failures) => Ok((
                 Attempt::Allowed(failures.try_into().map_err(|_| unexpected_reply())?),
@@ -415,8 +420,7 @@ impl Store for RedisStore {
 
     async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
         let args = codec::window_args(window, random()?, now);
-        let (is_allowed, number): (i64, i64) =
-            self.primaries.run(&scripts::COUNT, vec![self.names.name(Kind::Window, key)], args).await?;
+        let (is_allowed, number): (i64, i64) = self.counts.call(vec![self.names.name(Kind::Window, key)], args).await?;
         if is_allowed == 1 {
             return Ok(Count::Within(u32::try_from(number).map_err(|_| unexpected_reply())?));
         }

@@ -127,7 +127,7 @@ impl Primaries {
 }
 
 /// Wraps a read so that it is sent in the same system call as the reads of other requests that are ready to run. This
-/// does not help scripts, which fred always sends one by one.
+/// does not help scripts, which fred always sends one by one; for those, see [`Batch`](super::batch::Batch).
 ///
 /// fred writes to the socket whenever its queue is empty, and tokio runs the most recently woken task first (the LIFO
 /// slot). The connection's task would therefore run right after each command was queued. Spawning an empty task pushes

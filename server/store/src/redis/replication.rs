@@ -23,11 +23,13 @@ tokio::task_local! {
 
 /// The Redis primaries that a future has read from. The list is empty with the embedded store, or if writes
 /// wait for no replica.
+#[derive(Clone)]
 #[must_use = "call `confirm` before reporting a success"]
 pub struct Reads(Vec<Barrier>);
 
 /// A dummy write to one primary. Replication is ordered, so once the replicas have this write, they also have
 /// everything that was read there before it.
+#[derive(Clone)]
 struct Barrier {
     /// The connection pool that the data was read through. The dummy write uses the same pool, which never reconnects.
     /// After a failover the write therefore fails, and a new primary cannot confirm data that only the old primary had.
@@ -63,16 +65,25 @@ impl Reads {
             return;
         }
 
-        let _ = BARRIERS.try_with(|barriers| {
-            let mut barriers = barriers.borrow_mut();
-            if !barriers.iter().any(|barrier| barrier.pool.is_same_as(pool)) {
-                barriers.push(Barrier { pool: pool.clone(), key: names.barrier(key), replicas });
-            }
-        });
+        Barrier { pool: pool.clone(), key: names.barrier(key), replicas }.record();
+    }
+
+    /// Counts reads that another task has made as reads of the current one.
+    pub(super) fn adopt(self) {
+        self.0.into_iter().for_each(Barrier::record);
     }
 }
 
 impl Barrier {
+    fn record(self) {
+        let _ = BARRIERS.try_with(|barriers| {
+            let mut barriers = barriers.borrow_mut();
+            if !barriers.iter().any(|barrier| barrier.pool.is_same_as(&self.pool)) {
+                barriers.push(self);
+            }
+        });
+    }
+
     async fn replicate(self) -> FredResult<Value> {
         let Self { pool, key, replicas } = self;
         let write = |client: Client| async move { client.eval(BARRIER_SCRIPT, vec![key], Vec::<Value>::new()).await };

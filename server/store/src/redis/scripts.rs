@@ -20,10 +20,10 @@ scripts! {
     READ_JOURNAL = "journal_state.lua", "read_journal.lua";
     DELETE = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "counter.lua", "delete.lua";
     POSITIONS = "positions.lua";
-    ATTEMPT = "attempt.lua";
+    ATTEMPT = "attempt.lua", "batch.lua";
     REFUND_ATTEMPT = "refund_attempt.lua";
     TALLY = "tally.lua";
-    COUNT = "window.lua", "count.lua";
+    COUNT = "window.lua", "count.lua", "batch.lua";
     REPLACE_ENTRIES = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "replace_entries.lua";
     RECENT = "recent.lua";
     LEASE = "fence.lua", "due.lua", "lease.lua";

@@ -1,5 +1,6 @@
 //! Conformance and backend-specific tests of the stores.
 
+mod batches;
 mod bit_flips;
 mod data_loss;
 mod differential;

@@ -4,6 +4,7 @@
 use futures::future::join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{Commit, Content, Expect, Key, Store as _, StoredValue, Write};
+use postern_core::rules::limits::FACTOR;
 use postern_store::{Reads, RedisSettings, RedisStore};
 use reqwest::Method;
 use testkit::account::{GRACE, Owner, SECURITY, forms};
@@ -109,6 +110,19 @@ mod slow {
         reads.confirm().await.expect_err("no acknowledgement");
         let value = StoredValue { key: Key::new("slot", "sum"), content: Content::Sum(1) };
         store.import(vec![value], NOW).await.expect_err("no acknowledgement");
+    }
+
+    #[tokio::test]
+    async fn record_that_an_attempt_has_loaded_is_not_confirmed_without_a_replica() {
+        let primary = RedisServer::start();
+        let replica = RedisServer::start_replica_of(&primary);
+        let store = connect(&primary).await;
+        let key = Key::new("slot", "name");
+        let (result, reads) = Reads::track(store.attempt(&key, &FACTOR, &key, NOW)).await;
+        result.expect("the primary responds");
+
+        replica.pause();
+        reads.confirm().await.expect_err("no acknowledgement");
     }
 
     #[tokio::test]

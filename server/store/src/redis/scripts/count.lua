@@ -1,3 +1,5 @@
 -- Counts an event against a rate limit, with `count` from `window.lua`.
--- KEYS: the window. ARGV: the other arguments of `count`.
-return count(KEYS[1], unpack(ARGV))
+-- keys: the window. args: the other arguments of `count`.
+local function call(keys, args)
+  return count(keys[1], unpack(args))
+end
