@@ -10,11 +10,14 @@ use postern_core::metrics::AUDIT_LOG_TARGET;
 use tracing::{Level, Metadata, Subscriber};
 use tracing_appender::non_blocking::{ErrorCounter, NonBlocking, NonBlockingBuilder, WorkerGuard};
 use tracing_subscriber::filter::{FilterFn, Targets};
+use tracing_subscriber::fmt::format::JsonFields;
 use tracing_subscriber::fmt::writer::BoxMakeWriter;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::registry::LookupSpan;
 use tracing_subscriber::util::SubscriberInitExt as _;
 use tracing_subscriber::{Layer, Registry, reload};
+
+use super::json_line::JsonLine;
 
 const BUFFERED_LINES: usize = 16 * 1024;
 const BATCH_BYTES: usize = 64 * 1024;
@@ -182,7 +185,7 @@ where
         let use_colour = is_terminal && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
         layer.compact().with_ansi(use_colour).and_then(filter).boxed()
     } else {
-        layer.json().flatten_event(true).with_span_list(false).and_then(filter).boxed()
+        layer.fmt_fields(JsonFields::new()).event_format(JsonLine).and_then(filter).boxed()
     }
 }
 
@@ -214,6 +217,8 @@ mod tests {
             tracing::warn!(target: "fred::router", "Broadcasting error");
             tracing::warn!(target: "ldap3::conn", "an entry with a secret");
             tracing::warn!(target: "h2::proto", "connection lost");
+            let _span = tracing::error_span!(target: "postern::http", "request", request_id = "\"}").entered();
+            tracing::info!(target: "postern::auth", user = %"line\nbreak}", attempts = 3);
             tracing::info!(target: "postern", address = "127.0.0.1:3000", "ready");
         });
         String::from_utf8(buffer.0.lock().clone()).expect("UTF-8")
@@ -224,6 +229,21 @@ mod tests {
         let lines = capture_logs(LogFormat::Json, false);
         assert!(lines.contains("connection lost") && lines.contains("ready"), "{lines}");
         assert!(!lines.contains("secret") && !lines.contains("cookie") && !lines.contains("fred"), "{lines}");
+    }
+
+    #[test]
+    fn json_line_has_its_fields_and_those_of_its_span() {
+        let lines = capture_logs(LogFormat::Json, false);
+        let mut lines = lines.lines().map(|line| serde_json::from_str::<serde_json::Value>(line).expect("JSON"));
+
+        assert_eq!(lines.next().expect("a line").get("span"), None);
+        let mut line = lines.next().expect("a line");
+        assert!(line["timestamp"].take().as_str().expect("a time").parse::<jiff::Timestamp>().is_ok());
+        let expected = serde_json::json!({
+            "timestamp": null, "level": "INFO", "target": "postern::auth",
+            "user": "line\nbreak}", "attempts": 3, "span": { "request_id": "\"}" },
+        });
+        assert_eq!(line, expected);
     }
 
     #[test]

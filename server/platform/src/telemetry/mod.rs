@@ -1,5 +1,6 @@
 //! Logs, metrics and request ids.
 
+mod json_line;
 mod logging;
 pub mod metrics;
 mod rate_limit;
