@@ -68,7 +68,7 @@ results-worked = Gelungene Angriffe: { $worked } von { $total }
     .passkey = Eine gefälschte Website kann jeden Code weitergeben, aber Ihren Passkey nicht verwenden.
     .codes = Eine gefälschte Website kann jeden Code weitergeben. Probieren Sie einen Passkey aus.
 results-run = Greifen Sie jetzt an
-    .text = Die Angriffe sind simuliert, aber der Server beantwortet sie nach seinen echten Regeln.
+    .text = Die Angriffe sind simuliert, und das Opfer der gefälschten Website ist erfunden.
     .skip = Direkt zur Beispielfirma
     .all = { $count ->
         [one] Angriff starten

@@ -71,7 +71,7 @@ results-worked = { $total ->
     .passkey = A fake site can forward any code, but it cannot use your passkey.
     .codes = A fake site can forward any code. Try a passkey.
 results-run = Now attack your methods
-    .text = The attacks are simulated, but the server answers them by its real rules.
+    .text = The attacks are simulated, and the victim of the fake site is made up.
     .skip = Skip to the sample company
     .all = { $count ->
         [one] Run the attack

@@ -68,7 +68,7 @@ results-worked = Attaques réussies : { $worked } sur { $total }
     .passkey = Un faux site peut transmettre n’importe quel code, mais pas utiliser votre clé d’accès.
     .codes = Un faux site peut transmettre n’importe quel code. Essayez une clé d’accès.
 results-run = Passez à l’attaque
-    .text = Les attaques sont simulées, mais le serveur y répond selon ses vraies règles.
+    .text = Les attaques sont simulées, et la victime du faux site est fictive.
     .skip = Passer à l’entreprise fictive
     .all = { $count ->
         [one] Lancer l’attaque
