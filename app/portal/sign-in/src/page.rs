@@ -306,6 +306,7 @@ pub fn SignInPage(application: Option<ReturnApplication>, step: AnyView) -> impl
 }
 
 /// The view model of the first sign-in step, where the user chooses a passkey or enters an email address.
+#[derive(Default)]
 pub struct FirstStep {
     pub flash: FlashMessage,
     /// The application that redirected here.
@@ -323,6 +324,19 @@ pub struct FirstStep {
 
 impl FirstStep {
     pub fn view(self, origin: &str, now: Timestamp) -> AnyView {
+        let Self { flash, application, remembered, login_hint, can_sign_up, has_factors, stays } = &self;
+        let is_blank = flash.is_empty() && application.is_none() && remembered.is_none() && login_hint.is_none();
+        let content = if is_blank {
+            prerendered(&(origin, *can_sign_up, *has_factors, *stays), |&(origin, can_sign_up, has_factors, stays)| {
+                Self { can_sign_up, has_factors, stays, ..Self::default() }.content(origin, site().now())
+            })
+        } else {
+            self.content(origin, now)
+        };
+        view! { <CardPage class="sign-in">{content}</CardPage> }.into_any()
+    }
+
+    fn content(self, origin: &str, now: Timestamp) -> AnyView {
         let heading = self.heading();
         // Tell new users that they can sign up. The heading normally says so, but not when it shows the
         // name of an application.
@@ -346,31 +360,29 @@ impl FirstStep {
         let checked = field!(VerifyPasskey.stay).is_checked("yes", stays);
 
         view! {
-            <CardPage class="sign-in">
-                {heading}
-                {passkey.note}
-                {save}
-                <StaySignedIn field=field!(SendCode.stay) form=ADDRESS_FORM checked />
-                {passkey.form}
-                <p class="or">{t!("sign-in-or")}</p>
-                <PostForm id=ADDRESS_FORM action=SendCode::PATH>
-                    <TextField
-                        label=t!("email-code-address")
-                        field
-                        value
-                        kind="email"
-                        autocomplete="username webauthn"
-                    >
-                        <Submit label=request_label(t!("sign-in-send")) kind=Kind::Outlined />
-                    </TextField>
-                </PostForm>
-                {sign_up}
-                <NoScript><p class="footnote">{t!("sign-in-no-scripts")}</p></NoScript>
-                <div class="links">
-                    {forget}
-                    <ButtonLink label=t!("sign-in-help") href=paths::HELP.path() kind=Kind::Quiet />
-                </div>
-            </CardPage>
+            {heading}
+            {passkey.note}
+            {save}
+            <StaySignedIn field=field!(SendCode.stay) form=ADDRESS_FORM checked />
+            {passkey.form}
+            <p class="or">{t!("sign-in-or")}</p>
+            <PostForm id=ADDRESS_FORM action=SendCode::PATH>
+                <TextField
+                    label=t!("email-code-address")
+                    field
+                    value
+                    kind="email"
+                    autocomplete="username webauthn"
+                >
+                    <Submit label=request_label(t!("sign-in-send")) kind=Kind::Outlined />
+                </TextField>
+            </PostForm>
+            {sign_up}
+            <NoScript><p class="footnote">{t!("sign-in-no-scripts")}</p></NoScript>
+            <div class="links">
+                {forget}
+                <ButtonLink label=t!("sign-in-help") href=paths::HELP.path() kind=Kind::Quiet />
+            </div>
         }
         .into_any()
     }

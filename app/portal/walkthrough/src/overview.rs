@@ -32,19 +32,21 @@ pub fn routes() -> Router<IdentityServices> {
 
 async fn load_walkthrough(visitor: &Visitor, title: String) -> UiResult {
     let state = visitor.state().await?;
-    let features = visitor.site.features();
     let company = use_context::<CompanyViews>();
     if let Some(company) = company
         && use_context::<IsEmployee>().is_some()
     {
-        return Ok(Reply::page(title, &[], employee_view(company, features)));
+        return Ok(Reply::page(title, &[], employee_view(company, visitor.site.features())));
     }
 
-    let steps = Step::list(&state, Page::WALKTHROUGH, None);
-    let can_save = state.address()?.is_some() && state.account().is_none();
     let session = SessionSummary::new(&state)?;
-    let is_demo = visitor.site.demo;
-    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage steps session can_save is_demo features company /> }))
+    let progress = Progress {
+        steps: Step::list(&state, Page::WALKTHROUGH, None),
+        is_visitor: session.account.is_none(),
+        has_begun: session.has_factors || session.account.is_some(),
+        can_save: state.address()?.is_some() && state.account().is_none(),
+    };
+    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage progress session company /> }))
 }
 
 #[server(prefix = "/forms", endpoint = "session/start-over", protocol = HtmlForm<IdentityServices>)]
@@ -54,41 +56,54 @@ async fn start_over() -> UiResult {
     Ok(Reply::redirect(visitor.site.walkthrough()))
 }
 
-/// The page that lists the walkthrough's steps. `can_save` says whether the visitor can turn their session into an
-/// account. `company` has the links to the demo's sample company, if this build includes it.
-#[component]
-fn WalkthroughPage(
+/// How far somebody has come in the walkthrough.
+#[derive(Hash)]
+struct Progress {
     steps: Vec<Step>,
-    session: SessionSummary,
+    is_visitor: bool,
+    has_begun: bool,
+    /// Whether the visitor can turn their session into an account.
     can_save: bool,
-    is_demo: bool,
-    features: Features,
-    company: Option<CompanyViews>,
-) -> impl IntoView {
-    let all_passed = steps.iter().all(|step| step.state.is_passed());
-    let is_visitor = session.account.is_none();
-    let has_begun = session.has_factors || !is_visitor;
+}
 
-    let (heading, lede) = match session.account {
-        Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
-        None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
-        None if is_demo => (t!("walkthrough-heading"), t!("walkthrough-intro")),
-        None => (t!("walkthrough-heading"), t!("walkthrough-intro", "real")),
-    };
-    let action = if has_begun { continue_button(&steps, is_visitor) } else { Some(start_button(is_demo)) };
-    let is_finished = steps.iter().all(|step| step.state != StepState::Next);
+/// The page that lists the walkthrough's steps. `company` has the links to the demo's sample company, if this build
+/// includes it.
+#[component]
+fn WalkthroughPage(progress: Progress, session: SessionSummary, company: Option<CompanyViews>) -> impl IntoView {
+    let is_finished = progress.steps.iter().all(|step| step.state != StepState::Next);
     let start_over = is_finished.then_some(StartOver::PATH);
 
     view! {
         <SingleColumn class="overview">
-            <div class="hero"><Heading title=heading lede />{action}</div>
-            {card_list(steps)}
-            {can_save.then(save_offer)}
-            {other_systems(features)}
+            {prerendered(&progress, progress_view)}
             {company.map(|company| (company.offer)())}
-            {has_begun.then(|| view! { <SessionFooter session start_over /> })}
+            {progress.has_begun.then(|| view! { <SessionFooter session start_over /> })}
         </SingleColumn>
     }
+}
+
+fn progress_view(progress: &Progress) -> AnyView {
+    let Progress { ref steps, is_visitor, has_begun, can_save } = *progress;
+    let site = site();
+
+    let (heading, lede) = if !is_visitor {
+        (t!("walkthrough-heading"), t!("walkthrough-intro-account"))
+    } else if steps.iter().all(|step| step.state.is_passed()) {
+        (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified"))
+    } else if site.demo {
+        (t!("walkthrough-heading"), t!("walkthrough-intro"))
+    } else {
+        (t!("walkthrough-heading"), t!("walkthrough-intro", "real"))
+    };
+    let action = if has_begun { continue_button(steps, is_visitor) } else { Some(start_button(site.demo)) };
+
+    view! {
+        <div class="hero"><Heading title=heading lede />{action}</div>
+        {card_list(steps.clone())}
+        {can_save.then(save_offer)}
+        {other_systems(site.features())}
+    }
+    .into_any()
 }
 
 /// Renders the walkthrough's overview for a user who is signed in to the demo's ready-made employee account. All steps

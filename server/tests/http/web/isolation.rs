@@ -58,3 +58,23 @@ async fn concurrent_requests_do_not_leak_state_between_sessions() {
     assert!(tokens.len() >= ROUNDS);
     assert_eq!(BTreeSet::from_iter(&tokens).len(), tokens.len(), "two responses share a token");
 }
+
+/// These pages are prerendered for the first visitor who opens them.
+#[tokio::test]
+async fn later_visitors_get_the_same_page_in_their_own_language_with_their_own_token() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut tokens = BTreeSet::new();
+    let mut pages = BTreeSet::new();
+
+    for language in ["en", "de", "en", "de"] {
+        let mut guest = visitor(&app).await;
+        guest.post_form("/forms/language", &[("language", language), ("page", "/")]).await;
+        let page = guest.get("/sign-in").await;
+
+        assert_eq!(page.attribute("html", "lang").as_deref(), Some(language));
+        tokens.extend(page.attributes("input[name=submission]", "value"));
+        pages.insert(page.body_without_token());
+    }
+
+    assert_eq!((pages.len(), tokens.len()), (2, 4));
+}

@@ -17,21 +17,25 @@ pub fn with_rail(state: &SessionState, here: Page, outcome: Option<Outcome>, con
 /// Renders `content` beside a sidebar with the steps and the session summary. On phones, the steps and the remaining
 /// time appear above the content.
 pub fn layout(steps: Vec<Step>, session: SessionSummary, here: Page, content: AnyView) -> AnyView {
-    let skip = if session.account.is_none() { skip_link(&steps, here) } else { None };
-    let links = steps.into_iter().map(|step| step_link(step, here)).collect_view();
+    let skip = skip_target(&steps, here).filter(|_| session.account.is_none());
+    let skip = skip.map(|page| prerendered(&page, |page| skip_link(*page)));
+    let navigation = prerendered(&(steps, here), |(steps, here)| navigation(steps, *here));
 
     view! {
         <div class="beside">
             <main id="page" tabindex="-1">{content}{skip}</main>
             <div class="rail">
-                <nav aria-label=t!("factor-list")>
-                    <ol class="rail-doors">{links}</ol>
-                </nav>
+                {navigation}
                 <SessionPanel session />
             </div>
         </div>
     }
     .into_any()
+}
+
+fn navigation(steps: &[Step], here: Page) -> AnyView {
+    let links = steps.iter().map(|step| step_link(step.clone(), here)).collect_view();
+    view! { <nav aria-label=t!("factor-list")><ol class="rail-doors">{links}</ol></nav> }.into_any()
 }
 
 fn step_link(step: Step, here: Page) -> AnyView {
@@ -54,14 +58,14 @@ fn step_link(step: Step, here: Page) -> AnyView {
     view! { <li><a class="rail-door" href=href aria-current=current>{content}</a></li> }.into_any()
 }
 
-/// Renders the link that skips the current step, `here`. Returns `None` if the step is already verified.
-fn skip_link(steps: &[Step], here: Page) -> Option<AnyView> {
+/// Returns the page to which the current step, `here`, can be skipped. Returns `None` if the step is already verified.
+fn skip_target(steps: &[Step], here: Page) -> Option<Page> {
     let mut remaining = steps.iter().filter(|step| !step.state.is_passed());
     remaining.find(|step| step.page == here)?;
+    Some(remaining.next().map_or(paths::RESULTS, |step| step.page))
+}
 
-    let (label, page) = match remaining.next() {
-        Some(step) => (t!("walkthrough-skip"), step.page),
-        None => (t!("walkthrough-skip", "last"), paths::RESULTS),
-    };
-    Some(view! { <p class="skip-step"><ButtonLink label href=page.path() kind=Kind::Quiet /></p> }.into_any())
+fn skip_link(page: Page) -> AnyView {
+    let label = if page == paths::RESULTS { t!("walkthrough-skip", "last") } else { t!("walkthrough-skip") };
+    view! { <p class="skip-step"><ButtonLink label href=page.path() kind=Kind::Quiet /></p> }.into_any()
 }

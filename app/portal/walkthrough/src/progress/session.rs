@@ -34,20 +34,23 @@ pub fn SessionPanel(session: SessionSummary) -> impl IntoView {
         return account_session_view("session-panel", address);
     }
 
-    let results = session.has_factors.then(|| {
-        view! { <ButtonLink label=t!("walkthrough-results", "so-far") href=paths::RESULTS.path() kind=Kind::Quiet /> }
-    });
     view! {
         <section class="session-panel" aria-label=t!("session-label")>
             <div class="session-time">
                 <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs /></p>
                 <SessionBar expires_in_secs=session.expires_in_secs />
             </div>
-            {results}
-            {end_session_button(session.has_factors)}
+            {prerendered(&session.has_factors, |has_factors| panel_buttons(*has_factors))}
         </section>
     }
     .into_any()
+}
+
+fn panel_buttons(has_factors: bool) -> AnyView {
+    let results = has_factors.then(|| {
+        view! { <ButtonLink label=t!("walkthrough-results", "so-far") href=paths::RESULTS.path() kind=Kind::Quiet /> }
+    });
+    (results, end_session_button(has_factors)).into_any()
 }
 
 /// A progress bar that shows how much time is left in a visitor's session.

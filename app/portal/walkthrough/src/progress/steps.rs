@@ -6,7 +6,7 @@ use postern_web::ui::prelude::*;
 
 use crate::paths;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum StepState {
     Closed,
     Next,
@@ -28,7 +28,7 @@ impl StepState {
 }
 
 /// The view model of a step.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub struct Step {
     pub kind: FactorKind,
     pub page: Page,

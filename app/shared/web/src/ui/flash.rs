@@ -143,6 +143,11 @@ impl FlashMessage {
         ShownMessage::get().unwrap_or_default()
     }
 
+    /// Returns whether no form has left anything for the page.
+    pub const fn is_empty(&self) -> bool {
+        matches!(self.content, FlashContent::Empty) && self.echoed.is_empty() && self.form.is_none()
+    }
+
     /// Returns whether the error is about the field `name`. Among several fields of that name, an error can single one
     /// out as `name[position]`.
     pub(super) fn blames(&self, name: &str, position: usize) -> bool {

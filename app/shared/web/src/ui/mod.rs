@@ -20,7 +20,7 @@
 //! | `browser_nonce` | binds a flash message or a step-up to one browser |
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
 //! | `link` | links that hold a secret ticket |
-//! | `document`, `components` | shared markup |
+//! | `document`, `components`, `prerendered` | shared markup |
 //! | `errors`, `refusals` | the error pages, and the banners that explain a refusal |
 //! | `activity`, `sign_out` | texts and pages that several features show |
 //! | `factor` | the interface of a kind of factor |
@@ -41,6 +41,7 @@ mod opener;
 mod page;
 pub mod page_cookie;
 pub mod path;
+mod prerendered;
 pub mod refusals;
 mod reply;
 mod request;
@@ -68,6 +69,7 @@ pub use forms::refused::RefusedForm;
 pub use forms::route::{FormRoute, form, sessionless_form, upload_paths};
 pub use forms::server_form::{HtmlForm, ServerForm, action, extract, pages_above_forms};
 pub use opener::{KeepOpener, keep_opener};
+pub use prerendered::prerendered;
 pub use reply::{Reply, UiResult, sign_in_first};
 pub use request::{FormBody, query, request_parts};
 pub use result::UiError;
@@ -103,7 +105,7 @@ pub mod prelude {
     pub use super::site::{Site, contact, holds_emails, site};
     pub use super::{
         ActionSummary, Enrolled, FactorOwner, FileKind, FormField, FormPage, HtmlForm, Reply, SecretText, ServerForm,
-        SignedIn, Text, UiError, UiResult, Visitor, action, extract, form, keep_opener, sessionless_form,
+        SignedIn, Text, UiError, UiResult, Visitor, action, extract, form, keep_opener, prerendered, sessionless_form,
     };
     pub use super::{next_page, returning_to, with_return_address};
     pub use crate::field;

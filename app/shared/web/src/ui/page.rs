@@ -24,7 +24,7 @@ macro_rules! pages {
 }
 
 /// A page that some crate has declared with [`pages!`](crate::pages). It is stored as its path.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Display)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Display)]
 #[serde(transparent)]
 pub struct Page(&'static str);
 

@@ -11,6 +11,7 @@ use postern_identity::i18n::support_contact;
 use postern_identity::sessions::SessionService;
 
 use super::path::Page;
+use super::prerendered::Prerendered;
 use crate::session::{Notes, Submissions};
 
 /// A handle to the [`SiteData`]. Pages get it from [`site`], and other routes from axum's `State`.
@@ -23,6 +24,7 @@ pub struct SiteData {
     organisation: Option<SiteOrganisation>,
     pub(super) submissions: Submissions,
     pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
+    pub(super) prerendered: Prerendered,
     /// Short-lived values that pages keep for a session.
     pub notes: Notes,
     /// The URLs of stylesheets, scripts and images.
@@ -63,6 +65,7 @@ impl SiteData {
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),
             is_mail_up: Box::new(is_mail_up),
+            prerendered: Prerendered::default(),
             assets,
             support: backend.settings.support.clone(),
             demo: backend.settings.is_demo,

@@ -63,7 +63,8 @@ impl OathStep for Setting {
         let layout = page.clone();
         let (title, lede, card) = match status {
             HotpStatus::None => {
-                (t!("hotp-label-set-up"), t!("step-hotp", "summary"), view! { <Settings /> }.into_any())
+                let card = prerendered(&(), |()| view! { <Settings /> }.into_any());
+                (t!("hotp-label-set-up"), t!("step-hotp", "summary"), card)
             }
             HotpStatus::Pending(enrolment) => {
                 let is_ahead = matches!(page.hint(), Some(Hint::Counter { app_at, expected }) if app_at >= expected);

@@ -52,7 +52,8 @@ impl OathStep for Setting {
         let layout = page.clone();
         let (title, lede, card) = match status {
             TotpStatus::None => {
-                (t!("totp-label-set-up"), t!("step-totp", "summary"), view! { <Settings /> }.into_any())
+                let card = prerendered(&(), |()| view! { <Settings /> }.into_any());
+                (t!("totp-label-set-up"), t!("step-totp", "summary"), card)
             }
             TotpStatus::Pending(enrolment) => {
                 let card = view! { <EnrolmentCard page enrolment answer setting=summary(setting) hint=hint() /> };

@@ -10,7 +10,7 @@ use leptos::tachys::html::InertElement;
 macro_rules! icons {
     ($($name:ident = $file:literal;)+) => {
         /// An icon that is compiled into the binary.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub enum IconName {
             $(#[doc = concat!("Lucide's `", $file, "`.")] $name,)+
         }

@@ -16,7 +16,7 @@ const VERSION: &str = concat!("Postern ", env!("CARGO_PKG_VERSION"));
 
 #[component]
 pub(super) fn Footer<'a>(document: &'a Document<'a>) -> AnyView {
-    let details = match document.frame() {
+    let details = match document.frame {
         Frame::Site => view! { {anchors(document.footer_links())}<span>{VERSION}</span> }.into_any(),
         _ if document.is_front_card() => anchors(document.tools.clone()),
         Frame::Employee => {
@@ -29,7 +29,7 @@ pub(super) fn Footer<'a>(document: &'a Document<'a>) -> AnyView {
         view! { <a href=with_return_address(Page::SIGN_OUT.path())>{t!("layout-sign-out")}</a> }
     });
 
-    view! { <footer class="footer" aria-label=t!("layout-footer")><LanguageForm />{details}{sign_out}</footer> }
+    view! { <footer class="footer" aria-label=t!("layout-footer")><LanguageForm document />{details}{sign_out}</footer> }
         .into_any()
 }
 
@@ -40,19 +40,20 @@ fn anchors(links: Vec<Link>) -> AnyView {
 /// A form with a button for each language. It is rendered only if the current page can be opened again after the
 /// switch.
 #[component]
-pub(super) fn LanguageForm() -> impl IntoView {
+pub(super) fn LanguageForm<'a>(document: &'a Document<'a>) -> AnyView {
     static BUTTONS: [OnceLock<String>; Language::ALL.len()] = [const { OnceLock::new() }; _];
 
-    let page = i18n::page()?;
+    let Some(page) = document.page.map(str::to_owned) else { return ().into_any() };
     // The buttons depend only on the current language, so they are rendered once for each language.
     let buttons = BUTTONS[i18n::current() as usize].get_or_init(|| to_html(language_buttons()));
 
-    Some(view! {
+    view! {
         <form method="post" action=path::CHOOSE_LANGUAGE novalidate class="languages">
             <input type="hidden" name="page" value=page />
             {InertElement::new(buttons.as_str())}
         </form>
-    })
+    }
+    .into_any()
 }
 
 fn language_buttons() -> impl IntoView {

@@ -140,7 +140,7 @@ fn ConsoleNavigation<'a>(document: &'a Document<'a>, sidebar: &'a Sidebar) -> An
                 <span><strong>{admin.to_owned()}</strong>" "{sidebar.role.clone()}</span>
                 <Icon name=IconName::ChevronsUpDown />
             </summary>
-            <div class="menu">{account_links}<LanguageForm /></div>
+            <div class="menu">{account_links}<LanguageForm document /></div>
         </details>
     }
     .into_any()

@@ -9,11 +9,14 @@ use std::sync::atomic::Ordering;
 
 use http::request::Parts;
 use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml, use_context, view, with_context};
+use leptos::tachys::html::InertElement;
 use postern_core::rules::Features;
+use postern_identity::i18n;
 
 use self::shell::Shell;
 use super::components::{ChosenFrame, Link, PageFrame, ShowsRefusal};
 use super::path::{self, Page};
+use super::prerendered::prerendered_html;
 use super::request::provide_site;
 use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress};
 use super::site::{Assets, Script, Site, site};
@@ -22,6 +25,9 @@ use super::visitor::Visitor;
 /// The markers that Leptos puts between text nodes and in place of empty views. They are safe to strip, because escaped
 /// text cannot contain them.
 const HYDRATION_MARKERS: [&str; 2] = ["<!>", "<!--<() />-->"];
+
+/// Stands for the content of a page while the rest of its document is rendered. Escaped text cannot contain it.
+const CONTENT_MARKER: &str = "<!--content-->";
 
 /// What the [`Shell`] shows around the content of a page.
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
@@ -47,8 +53,12 @@ pub(super) struct Document<'a> {
     pub person: Option<String>,
     /// The current path, used to highlight its navigation link.
     pub here: &'a str,
+    /// The URL that opens this page again in another language, if there is one.
+    pub page: Option<&'a str>,
     pub title: &'a str,
+    pub shows_refusal: bool,
     pub scripts: Vec<&'a Script>,
+    frame: Frame,
 }
 
 /// A name in the Leptos context that replaces the portal's name in the page title and the header. The demo uses it to
@@ -57,7 +67,7 @@ pub(super) struct Document<'a> {
 pub struct OrganisationName(pub &'static str);
 
 /// What surrounds the content of a page. Each frame has its own stylesheet (`style/order`).
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Frame {
     /// The organisation's name above one card, without navigation.
     Card,
@@ -72,25 +82,8 @@ enum Frame {
 }
 
 impl Document<'_> {
-    /// Wraps a page's `content` in the whole HTML document. The components in `content` decide the document's title and
-    /// frame.
-    pub(super) fn around(&self, content: AnyView) -> AnyView {
-        view! { <Shell document=self content /> }.into_any()
-    }
-
-    fn frame(&self) -> Frame {
-        let ChosenFrame(chosen) = use_context().unwrap_or_default();
-        match chosen.get() {
-            Some(PageFrame::Card { .. }) => Frame::Card,
-            Some(PageFrame::Bare) => Frame::Bare,
-            Some(PageFrame::Console(_)) => Frame::Console,
-            None if self.person.is_some() => Frame::Employee,
-            None => Frame::Site,
-        }
-    }
-
     fn stylesheet(&self) -> &str {
-        match self.frame() {
+        match self.frame {
             Frame::Card => &self.assets.card_stylesheet,
             Frame::Site => &self.assets.site_stylesheet,
             Frame::Employee | Frame::Bare => &self.assets.employee_stylesheet,
@@ -100,7 +93,7 @@ impl Document<'_> {
 
     /// Returns the page to which the logo links.
     fn home(&self) -> Page {
-        if self.frame() == Frame::Console {
+        if self.frame == Frame::Console {
             Page::ADMIN
         } else if self.person.is_some() && !self.lists_tools_in_header {
             Page::ACCOUNT
@@ -110,7 +103,7 @@ impl Document<'_> {
     }
 
     fn full_title(&self) -> String {
-        if use_context().is_some_and(|ShowsRefusal(flag)| flag.load(Ordering::Relaxed)) {
+        if self.shows_refusal {
             t!("layout-title-refused", page = self.title, portal = self.portal)
         } else {
             t!("layout-title", page = self.title, portal = self.portal)
@@ -120,7 +113,7 @@ impl Document<'_> {
     /// Returns the links of the main navigation.
     fn nav(&self) -> Vec<Link> {
         let link = |label: String, page: Page| Link { label, path: page.path() };
-        let mut links = match self.frame() {
+        let mut links = match self.frame {
             Frame::Employee => {
                 let home = if self.has_organisation { t!("layout-applications") } else { t!("layout-account-home") };
                 let vault = self.tools.iter().filter(|tool| is_tab(tool)).cloned();
@@ -217,7 +210,7 @@ pub fn render_document<V: IntoAny>(
 ) -> String {
     Owner::default().with(|| {
         provide_site(site);
-        to_html(document(site, here, title.as_ref(), scripts, view().into_any()))
+        document(site, here, title.as_ref(), scripts, view().into_any())
     })
 }
 
@@ -232,32 +225,91 @@ pub fn render_fragment<V: IntoAny>(site: &Site, view: impl FnOnce() -> V) -> Str
 /// Renders the document for the current request.
 pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> String {
     let uri = with_context(|parts: &Parts| parts.uri.clone()).unwrap_or_default();
-    to_html(document(&site(), uri.path(), title, scripts, view))
+    document(&site(), uri.path(), title, scripts, view)
 }
 
-fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
-    let leads_to_forward_auth =
-        ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::FORWARD_AUTH);
-    let fragment_script = leads_to_forward_auth.then_some(FRAGMENT_SCRIPT);
-    let person = Visitor::with_current(Visitor::person).flatten();
-    let has_role = Visitor::with_current(Visitor::has_role).unwrap_or_default();
-    let has_session = Visitor::with_current(|_| ()).is_some();
+/// Wraps a page's `content` in the whole HTML document. The components in `content` have chosen the document's frame.
+fn document(site: &Site, here: &str, title: &str, scripts: &[&str], content: AnyView) -> String {
+    let outline = Outline::current(site, here, title, scripts);
+    let is_personal = outline.person.is_some() || outline.frame == Frame::Console;
+    let shell = if is_personal { to_html(outline.shell()) } else { prerendered_html(&outline, Outline::shell) };
 
-    let document = Document {
-        portal: use_context().filter(|_| has_session).map_or(site.name(), |OrganisationName(name)| name),
-        origin: &site.origin(),
-        assets: &site.assets,
-        is_demo: site.demo,
-        has_organisation: site.has_organisation(),
-        support: site.support.as_deref(),
-        tools: tools(site.features(), site.walkthrough(), person.is_some()),
-        lists_tools_in_header: site.walkthrough_is_home,
-        console: (site.has_organisation() && (has_role || site.demo)).then_some(Page::ADMIN),
-        has_session,
-        person,
-        here,
-        title,
-        scripts: scripts.iter().copied().chain(fragment_script).filter_map(|name| site.assets.script(name)).collect(),
-    };
-    document.around(view)
+    let (before, after) = shell.split_once(CONTENT_MARKER).expect("every frame has the content");
+    [before, &to_html(content), after].concat()
+}
+
+/// What a [`Document`] takes from the request.
+#[derive(Hash)]
+struct Outline<'a> {
+    organisation: Option<&'static str>,
+    origin: String,
+    has_session: bool,
+    has_role: bool,
+    person: Option<String>,
+    here: &'a str,
+    page: Option<String>,
+    title: &'a str,
+    shows_refusal: bool,
+    scripts: &'a [&'a str],
+    frame: Frame,
+}
+
+impl<'a> Outline<'a> {
+    fn current(site: &Site, here: &'a str, title: &'a str, scripts: &'a [&'a str]) -> Self {
+        let visitor = Visitor::with_current(|visitor| (visitor.person(), visitor.has_role()));
+        let has_session = visitor.is_some();
+        let (person, has_role) = visitor.unwrap_or_default();
+
+        let ChosenFrame(chosen) = use_context().unwrap_or_default();
+        let frame = match chosen.get() {
+            Some(PageFrame::Card { .. }) => Frame::Card,
+            Some(PageFrame::Bare) => Frame::Bare,
+            Some(PageFrame::Console(_)) => Frame::Console,
+            None if person.is_some() => Frame::Employee,
+            None => Frame::Site,
+        };
+
+        Self {
+            organisation: use_context().filter(|_| has_session).map(|OrganisationName(name)| name),
+            origin: site.origin(),
+            has_session,
+            has_role,
+            person,
+            here,
+            page: i18n::page(),
+            title,
+            shows_refusal: use_context().is_some_and(|ShowsRefusal(flag)| flag.load(Ordering::Relaxed)),
+            scripts,
+            frame,
+        }
+    }
+
+    /// Renders the document around a [`CONTENT_MARKER`].
+    fn shell(&self) -> AnyView {
+        let site = site();
+        let leads_to_forward_auth =
+            ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::FORWARD_AUTH);
+        let scripts = self.scripts.iter().copied().chain(leads_to_forward_auth.then_some(FRAGMENT_SCRIPT));
+
+        let document = &Document {
+            portal: self.organisation.unwrap_or(site.name()),
+            origin: &self.origin,
+            assets: &site.assets,
+            is_demo: site.demo,
+            has_organisation: site.has_organisation(),
+            support: site.support.as_deref(),
+            tools: tools(site.features(), site.walkthrough(), self.person.is_some()),
+            lists_tools_in_header: site.walkthrough_is_home,
+            console: (site.has_organisation() && (self.has_role || site.demo)).then_some(Page::ADMIN),
+            has_session: self.has_session,
+            person: self.person.clone(),
+            here: self.here,
+            page: self.page.as_deref(),
+            title: self.title,
+            shows_refusal: self.shows_refusal,
+            scripts: scripts.filter_map(|name| site.assets.script(name)).collect(),
+            frame: self.frame,
+        };
+        view! { <Shell document content=InertElement::new(CONTENT_MARKER).into_any() /> }.into_any()
+    }
 }

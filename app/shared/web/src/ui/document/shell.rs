@@ -10,11 +10,10 @@ use super::header::{Brand, ConsoleSidebar, SiteHeader, TopBar};
 use super::{Document, Frame};
 use crate::ui::path::Page;
 
-/// A whole HTML document. `content` is an already built view and not `children`, because the components in it choose
-/// the frame and the title, and so must run first.
+/// A whole HTML document.
 #[component]
 pub(super) fn Shell<'a>(document: &'a Document<'a>, content: AnyView) -> AnyView {
-    let frame = document.frame();
+    let frame = document.frame;
     let skip_link = (frame != Frame::Card).then(|| view! { <a class="skip" href="#page">{t!("layout-skip")}</a> });
     let demo_banner =
         document.is_demo.then(|| view! { <DemoBanner frame has_sample_company=document.has_organisation /> });
