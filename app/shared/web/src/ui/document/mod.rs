@@ -231,8 +231,10 @@ pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> 
 /// Wraps a page's `content` in the whole HTML document. The components in `content` have chosen the document's frame.
 fn document(site: &Site, here: &str, title: &str, scripts: &[&str], content: AnyView) -> String {
     let outline = Outline::current(site, here, title, scripts);
-    let is_personal = outline.person.is_some() || outline.frame == Frame::Console;
-    let shell = if is_personal { to_html(outline.shell()) } else { prerendered_html(&outline, Outline::shell) };
+    // A query can hold a secret, and would rarely be asked for again.
+    let is_common =
+        outline.person.is_none() && outline.frame != Frame::Console && outline.page.as_deref() == Some(here);
+    let shell = if is_common { prerendered_html(&outline, Outline::shell) } else { to_html(outline.shell()) };
 
     let (before, after) = shell.split_once(CONTENT_MARKER).expect("every frame has the content");
     [before, &to_html(content), after].concat()
