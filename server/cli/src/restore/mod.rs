@@ -112,7 +112,7 @@ pub async fn restore(portal: &dyn Portal, config: &Config, sources: &ConfigSourc
             args.at.is_none() || args.discard_newer,
             "--at would undo every change that anybody has made since that time, to accounts and to vaults. Nothing \
              was changed. To get something back without that loss, restore a copy with --copy-to FOLDER. To roll \
-             everything back, add --discard-newer"
+             everything back, add --replace and --discard-newer"
         );
         run(portal, config, path, &args).await
     };

@@ -122,11 +122,7 @@ impl Source {
         }
 
         let Backup { path, header: Header { created, version, position, .. }, .. } = &backups[index];
-        outln!(
-            "{}: complete, {} values, made {created} by Postern {version}",
-            path.display(),
-            snapshot.values.count()?
-        );
+        outln!("{}: complete, made {created} by Postern {version}", path.display());
         if snapshot.position != *position {
             outln!("the journal adds the later changes until {as_of}");
         }
