@@ -20,7 +20,7 @@
 //! | `browser_nonce` | binds a flash message or a step-up to one browser |
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
 //! | `link` | links that hold a secret ticket |
-//! | `document`, `components`, `prerendered` | shared markup |
+//! | `document`, `components`, `html`, `prerendered` | shared markup |
 //! | `errors`, `refusals` | the error pages, and the banners that explain a refusal |
 //! | `activity`, `sign_out` | texts and pages that several features show |
 //! | `factor` | the interface of a kind of factor |
@@ -36,6 +36,7 @@ mod extractors;
 pub mod factor;
 pub mod flash;
 mod forms;
+mod html;
 pub mod link;
 mod opener;
 mod page;

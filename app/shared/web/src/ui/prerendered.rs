@@ -1,41 +1,18 @@
 //! Keeps the HTML of views that are the same for many visitors, so that they are rendered only once.
 
-use std::collections::HashMap;
-use std::hash::{Hash, Hasher};
+use std::hash::Hash;
 use std::panic::Location;
 use std::ptr;
 
-use leptos::prelude::{AnyView, IntoAny as _, Owner, provide_context, with_context};
+use leptos::prelude::{AnyView, IntoAny as _, Owner, provide_context, use_context};
 use leptos::tachys::html::InertElement;
-use parking_lot::RwLock;
 use postern_identity::i18n::{self, SLOT};
 
 use super::components::PageToken;
-use super::document::to_html;
 use super::flash::ShownMessage;
+use super::html::{CacheKey, to_html};
 use super::return_address::ReturnAddress;
 use super::site::{Site, site};
-
-/// How many views are kept. A portal needs far fewer, but requests for made-up paths can add more.
-const CAPACITY: usize = 256;
-
-/// The HTML of a site's prerendered views.
-#[derive(Default)]
-pub(super) struct Prerendered(RwLock<HashMap<CacheKey, Vec<String>>>);
-
-/// Everything that a view was rendered from. It keeps the bytes instead of hashing them, so that no two views collide.
-#[derive(PartialEq, Eq, Hash)]
-struct CacheKey(Vec<u8>);
-
-impl Hasher for CacheKey {
-    fn write(&mut self, bytes: &[u8]) {
-        self.0.extend_from_slice(bytes);
-    }
-
-    fn finish(&self) -> u64 {
-        0
-    }
-}
 
 /// Returns `view(input)`, which is rendered only once for each `input` and language. Do not pass it personal data.
 ///
@@ -49,8 +26,7 @@ pub fn prerendered<I: Hash + ?Sized>(input: &I, view: fn(&I) -> AnyView) -> AnyV
 
 #[track_caller]
 pub(super) fn prerendered_html<I: Hash + ?Sized>(input: &I, view: fn(&I) -> AnyView) -> String {
-    let mut key = CacheKey(Vec::with_capacity(1024));
-    (ptr::from_ref(Location::caller()), i18n::current() as u8, input).hash(&mut key);
+    let key = CacheKey::of((ptr::from_ref(Location::caller()), i18n::current() as u8, input));
     get_or_render(key, &|| to_html(view(input)))
 }
 
@@ -60,20 +36,8 @@ fn get_or_render(key: CacheKey, render: &dyn Fn() -> String) -> String {
     }
 
     let site = site();
-    let Prerendered(views) = &site.prerendered;
-    let with_token = |parts: &[String]| with_context(|PageToken(token)| parts.join(token)).expect("a request");
-
-    let known = views.read().get(&key).map(|parts| with_token(parts));
-    let html = known.unwrap_or_else(|| {
-        let parts = render_for_anybody(&site, render);
-        let html = with_token(&parts);
-        let mut views = views.write();
-        if views.len() >= CAPACITY {
-            views.clear();
-        }
-        views.insert(key, parts);
-        html
-    });
+    let PageToken(token) = use_context().expect("a request");
+    let html = site.prerendered.get_or_render(key, &token, || render_for_anybody(&site, render));
 
     debug_assert_eq!(html, render(), "a prerendered view depends on more than its input");
     html

@@ -10,8 +10,8 @@ use postern_identity::Backend;
 use postern_identity::i18n::support_contact;
 use postern_identity::sessions::SessionService;
 
+use super::html::HtmlCache;
 use super::path::Page;
-use super::prerendered::Prerendered;
 use crate::session::{Notes, Submissions};
 
 /// A handle to the [`SiteData`]. Pages get it from [`site`], and other routes from axum's `State`.
@@ -24,7 +24,7 @@ pub struct SiteData {
     organisation: Option<SiteOrganisation>,
     pub(super) submissions: Submissions,
     pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
-    pub(super) prerendered: Prerendered,
+    pub(super) prerendered: HtmlCache,
     /// Short-lived values that pages keep for a session.
     pub notes: Notes,
     /// The URLs of stylesheets, scripts and images.
@@ -65,7 +65,7 @@ impl SiteData {
             notes: Notes::new(Arc::clone(&backend)),
             submissions: Submissions::new(Arc::clone(&backend)),
             is_mail_up: Box::new(is_mail_up),
-            prerendered: Prerendered::default(),
+            prerendered: HtmlCache::default(),
             assets,
             support: backend.settings.support.clone(),
             demo: backend.settings.is_demo,

@@ -7,8 +7,9 @@ use leptos::tachys::html::InertElement;
 use postern_core::model::Language;
 use postern_identity::i18n;
 
-use super::{Document, Frame, to_html};
+use super::{Document, Frame};
 use crate::ui::components::Link;
+use crate::ui::html::to_html;
 use crate::ui::path::{self, Page};
 use crate::ui::return_address::with_return_address;
 

@@ -4,7 +4,8 @@ use leptos::html::meta;
 use leptos::prelude::*;
 use leptos::tachys::html::InertElement;
 
-use super::{Document, to_html};
+use super::Document;
+use crate::ui::html::to_html;
 use crate::ui::path::{self, Page};
 use crate::ui::site::Script;
 

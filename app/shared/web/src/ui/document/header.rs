@@ -7,8 +7,9 @@ use leptos::prelude::*;
 use leptos::tachys::html::InertElement;
 
 use super::footer::LanguageForm;
-use super::{Document, is_tab, to_html};
+use super::{Document, is_tab};
 use crate::ui::components::{ChosenFrame, Icon, IconName, Link, Mark, PageFrame, Sidebar, SidebarLink, initials};
+use crate::ui::html::to_html;
 use crate::ui::path::{self, Page};
 use crate::ui::return_address::with_return_address;
 

@@ -8,23 +8,20 @@ mod shell;
 use std::sync::atomic::Ordering;
 
 use http::request::Parts;
-use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml, use_context, view, with_context};
+use leptos::prelude::{AnyView, IntoAny, Owner, use_context, view, with_context};
 use leptos::tachys::html::InertElement;
 use postern_core::rules::Features;
 use postern_identity::i18n;
 
 use self::shell::Shell;
 use super::components::{ChosenFrame, Link, PageFrame, ShowsRefusal};
+use super::html::to_html;
 use super::path::{self, Page};
 use super::prerendered::prerendered_html;
 use super::request::provide_site;
 use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress};
 use super::site::{Assets, Script, Site, site};
 use super::visitor::Visitor;
-
-/// The markers that Leptos puts between text nodes and in place of empty views. They are safe to strip, because escaped
-/// text cannot contain them.
-const HYDRATION_MARKERS: [&str; 2] = ["<!>", "<!--<() />-->"];
 
 /// Stands for the content of a page while the rest of its document is rendered. Escaped text cannot contain it.
 const CONTENT_MARKER: &str = "<!--content-->";
@@ -182,22 +179,6 @@ pub fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -> Vec<L
     ];
     let usable = tools.into_iter().filter(|(availability, ..)| availability.check(is_signed_in).is_ok());
     usable.map(|(_, label, page)| Link { label, path: page.path() }).collect()
-}
-
-/// Renders a view without [`HYDRATION_MARKERS`].
-pub(super) fn to_html(view: impl RenderHtml) -> String {
-    let html = view.to_html();
-    let mut stripped = String::with_capacity(html.len());
-    let mut position = 0;
-    // Find the markers by their `!`, because searching for a rare character is much faster than `str::replace`.
-    for index in memchr::memchr_iter(b'!', html.as_bytes()) {
-        let start = index.saturating_sub(1);
-        if let Some(marker) = HYDRATION_MARKERS.iter().find(|it| html.as_bytes()[start..].starts_with(it.as_bytes())) {
-            stripped.push_str(&html[position..start]);
-            position = start + marker.len();
-        }
-    }
-    stripped + &html[position..]
 }
 
 /// Renders a document without a session, outside of [`page_context`](super::page_context).

@@ -8,7 +8,7 @@ use postern_identity::i18n;
 use sha2::{Digest, Sha256};
 
 use crate::ui::components::{Kind, Mark, NoScript};
-use crate::ui::document::to_html;
+use crate::ui::html::to_html;
 use crate::ui::link::{self, PasteForm};
 use crate::ui::path::Page;
 use crate::ui::reply::Reply;
