@@ -161,6 +161,7 @@ macro_rules! store_suite {
                 each_of_many_slots_is_returned_once,
                 store_with_only_excepted_records_counts_as_empty,
                 scan_and_import_round_trip,
+                long_log_is_imported_in_order,
             }
             keys {
                 similar_keys_do_not_collide,

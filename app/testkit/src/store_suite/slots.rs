@@ -158,3 +158,12 @@ pub async fn scan_and_import_round_trip(store: SharedStore) {
     let (attempt, _) = store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
     assert_eq!(attempt, Attempt::Allowed(2));
 }
+
+pub async fn long_log_is_imported_in_order(store: SharedStore) {
+    let entries = (0..=u8::MAX).map(|number| vec![number]).collect();
+    let log = vec![StoredValue { key: Key::new("slot", "log"), content: Content::Log(entries, Some(NOW + MINUTE)) }];
+
+    store.import(log.clone(), NOW).await.expect("store call");
+
+    assert_eq!(scan(&store, Scope::Everything, NOW).await, log);
+}

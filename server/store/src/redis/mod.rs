@@ -85,6 +85,9 @@ use super::reservations::ReservationQueue;
 /// Maximum number of expired jobs removed per lease script call, to avoid blocking Redis for long.
 const MAX_EXPIRED_JOBS_PER_CALL: u32 = 100;
 
+/// The most entries of a log that one script imports, so that Redis is never blocked for long.
+const MAX_IMPORTED_ENTRIES_PER_CALL: usize = 100;
+
 /// The reply of `commit.lua` if somebody else has reserved a record.
 const RESERVED: i64 = -1;
 
@@ -183,8 +186,9 @@ impl RedisStore {
             }
             Content::Sum(sum) => (Kind::Tally, arg(sum), None),
             Content::Log(entries, expires_at) => {
-                for value in entries.into_iter().rev() {
-                    let entries = vec![LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at }];
+                let entry = |value| LogEntry { log: key.clone(), value, capacity: usize::MAX, expires_at };
+                for values in entries.rchunks(MAX_IMPORTED_ENTRIES_PER_CALL) {
+                    let entries = values.iter().rev().cloned().map(entry).collect();
                     let commit = Commit { entries, durability: Durability::Deferred, ..Commit::default() };
                     self.commit_on_primary(commit, now).await?;
                 }
