@@ -6,7 +6,7 @@ use postern_core::model::Role;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
-use testkit::account::{GRACE, Owner, forms, pass_email_step_on};
+use testkit::account::{ADA, GRACE, Owner, forms, pass_email_step_on};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::visit::assert_shows;
@@ -238,5 +238,20 @@ async fn leavers_shared_accounts_are_named_before_and_after_they_are_disabled() 
 
     assert_shows(&page, "may know their passwords, so change those: Registrar.");
     app.services().admin.accounts().disable(&GRACE).await.expect("disabled");
+    assert_shows(&ada.open(&format!("/admin/people/person?id={GRACE}")).await, "so change those: Registrar.");
+}
+
+#[tokio::test]
+async fn leavers_shared_account_is_named_although_it_no_longer_admits_them() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = sign_in_admin(&app, Some(Role::Administrator)).await;
+    let mut grace = Owner::sign_up(&app, GRACE).await.browser;
+    add_registrar(&app, Some(2)).await;
+    open_tile(&mut grace).await.page(200, "Registrar");
+
+    let fields = ApplicationFields { who: Some(vec![ADA.to_owned()]), ..ApplicationFields::default() };
+    app.services().organisation.management.applications().change("Registrar", &fields).await.expect("valid settings");
+    app.services().admin.accounts().disable(&GRACE).await.expect("disabled");
+
     assert_shows(&ada.open(&format!("/admin/people/person?id={GRACE}")).await, "so change those: Registrar.");
 }

@@ -55,7 +55,7 @@ pub struct Losses {
     pub applications: BTreeSet<String>,
     /// The names of the applications that any of them has signed in to and that do not accept back-channel logouts.
     pub applications_without_logout: BTreeSet<String>,
-    /// The names of the shared accounts that admit any of them, whose passwords they may know.
+    /// The names of the shared accounts that admit any of them or that they have used, whose passwords they may know.
     pub shared_accounts: BTreeSet<String>,
     /// The names of the groups that administrators have put any of them into.
     pub groups: BTreeSet<String>,
@@ -86,11 +86,17 @@ impl DiagnosisService {
                 continue;
             };
             let access = catalog.explain_applications(&principal, self.admin.now()).into_iter();
-            for application in access.filter(|it| it.admitted_as.is_some()) {
-                if catalog.find(&application.id).is_some_and(|it| it.shared_account().is_some()) {
+            for application in access {
+                let is_admitted = application.admitted_as.is_some();
+                let has_used = account.organisation.last_accesses.get(&application.id).is_some();
+                if (is_admitted || has_used)
+                    && catalog.find(&application.id).is_some_and(|it| it.shared_account().is_some())
+                {
                     losses.shared_accounts.insert(application.name.clone());
                 }
-                losses.applications.extend(application.verdict.is_allowed().then_some(application.name));
+                losses
+                    .applications
+                    .extend((is_admitted && application.verdict.is_allowed()).then_some(application.name));
             }
 
             let given =
