@@ -20,7 +20,8 @@ pub enum OpenError {
     )]
     WrongMasterKey,
     #[error(
-        "some records are encrypted with a master key that is not configured (id {0}): add it to master_key, and run `postern rotate-keys` before you remove it"
+        "some records are encrypted with a master key that is not configured (id {0}): add it to master_key. \
+         You can remove it 8 days after `postern rotate-keys`, or at once after `postern rotate-keys --drop-old`"
     )]
     MasterKeyMissing(String),
     #[error(

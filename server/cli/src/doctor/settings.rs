@@ -69,7 +69,10 @@ fn check_master_keys(keys: &MasterKeys) -> Finding {
         ),
         MasterKeys::Configured(keys) if keys.len() > 1 => Check::MasterKey.finding(
             Advice,
-            format!("{} keys are set; run `postern rotate-keys` to retire the older ones", keys.len()),
+            format!(
+                "{} keys are set; run `postern rotate-keys` once, and remove the older ones 8 days after that",
+                keys.len()
+            ),
         ),
         MasterKeys::Configured(_) => {
             Check::MasterKey.finding(Good, "one key is set; keep a copy of it, separately from your backups")
