@@ -39,6 +39,7 @@ mod paths;
 mod portable;
 mod problems;
 mod records;
+mod recount;
 mod recovery;
 mod rotation;
 mod secrets;

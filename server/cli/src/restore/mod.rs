@@ -379,6 +379,7 @@ impl Restore<'_> {
         admin.record(Action::StoreRestored, &format!("{source}, as of {as_of}")).await?;
 
         services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
+        services.mfa_api.recount_users().await?;
         Ok((report, services.maintenance.store_identity().to_owned()))
     }
 }

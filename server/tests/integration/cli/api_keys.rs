@@ -133,7 +133,35 @@ async fn demo_with_redirected_output_prints_emails_of_the_mfa_api_but_no_invitat
 }
 
 mod slow {
+    use postern_core::port::Clock as _;
+    use postern_platform::SystemClock;
+    use testkit::mfa_api::{begin_totp, validate_path};
+    use testkit::service::Service;
+
     use super::*;
+    use crate::cli::backup::restore;
+    use crate::cli::backup_directory::{start_and_await_backup, with_directory};
+
+    #[tokio::test]
+    async fn users_who_enrolled_after_the_backup_are_counted_after_a_restore() {
+        let (postern, dir) = with_directory(Postern::embedded().await).await;
+        let (mut postern, key, secret) = postern.with_api_key().await;
+        start_and_await_backup(&mut postern);
+        let http = Browser::api_client(postern.process.address, &postern.process.origin());
+        let mut service = Service { key, secret, ..Service::without_key(&http) };
+        let (user, phone) = begin_totp(&mut service, json!({ "label": "Byron" })).await;
+        let code = phone.code_at(SystemClock.now().unix_secs());
+        service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
+        begin_totp(&mut service, json!({ "label": "Never confirmed" })).await;
+        postern.process.stop();
+
+        let new = Postern::without_store();
+        let (status, output) = restore(&new, dir.path(), &[]);
+
+        assert_eq!(status, 0, "{output}");
+        let listed = &new.api_keys_json(&["list"])[0];
+        assert_eq!((&listed["totp"], &listed["webauthn"]), (&json!(1), &json!(0)));
+    }
 
     #[tokio::test]
     async fn api_key_commands_work_with_a_running_portal_on_redis() {
