@@ -39,6 +39,10 @@ const NOT_EMPTY: &str = "that store already exists. To leave it alone, restore a
 const OUTDATED: &str = "that store is from an earlier version of Postern, so its newer data and revocations cannot be \
     kept. Nothing was changed; run `postern upgrade` first. If that is not possible, add --discard-newer";
 
+const LACKS_LOST_CHANGES: &str = "that store has lost changes to accounts, credentials or applications, and this backup \
+    lacks them too. Nothing was changed. Restore the file that `postern doctor` names, if there is one. To continue \
+    without those changes, revoke that access again, and run `postern accept-loss`";
+
 const NOT_SAVED: &str =
     "Nothing was changed, because that store cannot be saved first; add --no-save to go on without saving it";
 
@@ -267,6 +271,9 @@ impl Restore<'_> {
         let exists = !target.is_empty_except(&[], self.now).await?;
         ensure!(!exists || self.args.replace, NOT_EMPTY);
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
+        if plan.report.used_newer_store {
+            ensure!(!open_store.rollback().await?.is_some_and(|it| it.has_lost_access_change), LACKS_LOST_CHANGES);
+        }
 
         if exists && !plan.report.used_newer_store && !self.args.no_save {
             self.save(&*target).await.context(NOT_SAVED)?;

@@ -117,6 +117,10 @@ mod slow {
         postern.process.wait_for_line("backup made");
         let dir = tempfile::tempdir().expect("a directory");
         let dir = dir.path().to_str().expect("a path");
+        let earlier = tempfile::tempdir().expect("a directory");
+        let earlier = earlier.path().to_str().expect("a path");
+        succeed(&postern, &["backup", earlier]);
+        postern.process.wait_for_line("command.run");
 
         save(&postern);
         postern.accounts(&["disable", ADA]).expect("an account");
@@ -131,6 +135,8 @@ mod slow {
         assert_eq!(status(&postern.process, "/sign-in").await, 503, "a restart is no cure");
 
         postern.process.stop();
+        let (code, output) = postern.run(&["restore", earlier, "--replace"], &[], &[]);
+        assert!(code == 1 && output.contains("this backup lacks them too"), "{output}");
         succeed(&postern, &["restore", dir, "--replace"]);
         postern.process.start_again();
         assert_eq!(status(&postern.process, "/sign-in").await, 200);
