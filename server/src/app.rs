@@ -116,6 +116,7 @@ impl App {
 
         let due_lanes = Arc::new(DueLanes::default());
         let keys = load_or_generate_keys(config, &store, &platform).await?;
+        postern_cli::check_redis_not_behind(config, &store, &keys).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
         services.maintenance.claim_store().await?;
         if is_upgraded {
@@ -405,8 +406,7 @@ async fn open_services(
     keys: &[MasterBytes],
     due_lanes: Arc<DueLanes>,
 ) -> Result<Arc<Services>> {
-    // Refuse to start if the embedded store is behind its backups. A portal on Redis only reports such a loss, because
-    // a copy of the portal may have written those backups.
+    // Commands still work on a Redis that is behind its backups, so that an operator can revoke access again.
     if !config.store().is_shared() {
         postern_cli::check_not_behind(config, &*store.store(), keys).await?;
     }

@@ -10,6 +10,7 @@ use postern_config::{Config, HAS_ORGANISATION};
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
 use postern_platform::{SystemClock, SystemEntropy};
+use postern_store::OpenStore;
 
 use crate::commands::{self, Connection, Request};
 use crate::launch;
@@ -28,6 +29,19 @@ pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[Master
         && let Some(error) = find_later_changes(&backup.dir, store, sealer).await?
     {
         bail!(error);
+    }
+    Ok(())
+}
+
+/// Runs [`check_not_behind`] for the start of a portal on Redis, unless an instance has seen the loss happen. The portal
+/// then starts, and is closed if the loss requires it.
+///
+/// # Errors
+///
+/// As [`check_not_behind`], and if Redis is unavailable.
+pub async fn check_redis_not_behind(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<()> {
+    if config.store().is_shared() && store.rollback().await?.is_none() {
+        check_not_behind(config, &*store.store(), keys).await?;
     }
     Ok(())
 }

@@ -224,13 +224,16 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn older_embedded_store_is_refused_until_it_is_restored() {
-        for backups in [0, 1] {
-            let (mut postern, dir) = with_older_store(Postern::embedded().await, backups).await;
+    async fn older_store_is_refused_until_it_is_restored() {
+        for (postern, backups) in
+            [(Postern::embedded().await, 0), (Postern::embedded().await, 1), (Postern::redis(), 0)]
+        {
+            let (mut postern, dir) = with_older_store(postern, backups).await;
             let files = list_files(dir.path());
+            let command = postern.redis.is_none().then_some(&["accounts", "invite", "grace@example.org"][..]);
 
             // A refused start must not write anything that lets the next one pass.
-            for args in [&["accounts", "invite", "grace@example.org"][..], &["serve"], &["serve"]] {
+            for args in command.into_iter().chain([&["serve"][..]; 2]) {
                 let (status, output) = postern.run(args, &[], &[]);
                 assert!(status == 1 && output.contains("went back to older data"), "{args:?}: {output}");
                 assert!(output.contains("--replace") && output.contains("accept-loss"), "{output}");

@@ -248,8 +248,10 @@ mod slow {
     use crate::cli::backup_histories::with_older_store;
 
     #[tokio::test]
-    async fn check_config_fails_if_the_embedded_store_went_back() {
-        let (postern, _backups) = with_older_store(Postern::embedded().await, 0).await;
-        assert_predicts_refusal(&postern, &[], "accept-loss");
+    async fn check_config_fails_if_the_store_went_back() {
+        for postern in [Postern::embedded().await, Postern::redis()] {
+            let (postern, _backups) = with_older_store(postern, 0).await;
+            assert_predicts_refusal(&postern, &[], "accept-loss");
+        }
     }
 }
