@@ -89,7 +89,7 @@ crate::settings! {
         /// How many emails can be requested from one network in an hour: 1 to 10000. An IPv6 /48 may request ten times
         /// as many. Each MFA API key is counted separately, and its limit is this number or 150, whichever is higher.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
-        /// How many emails can be requested in an hour in total: up to 1000000, or 0 for no limit. The limit does not
+        /// How many emails can be requested in an hour: up to 1000000, or 0 for no limit. The limit does not
         /// apply to notifications, or to codes for browsers that have signed in before. Bulk emails, such as
         /// invitations, are counted separately, and their limit is half of this number.
         pub emails_per_hour: Option<u32> =
