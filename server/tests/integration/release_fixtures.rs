@@ -79,8 +79,6 @@ mod slow {
 
                 test!(embedded_store, verify_store(&Fixture::of($version, Embedded), Embedded));
                 test!(redis, verify_store(&Fixture::of($version, Redis), Redis));
-                test!(killed_upgrade_of_embedded_store, interrupted::verify_kills($version, Embedded));
-                test!(killed_upgrade_of_redis, interrupted::verify_kills($version, Redis));
                 $($extra!($version);)*
             }
         )*};
@@ -92,6 +90,14 @@ mod slow {
             async fn $name() {
                 $body.await;
             }
+        };
+    }
+
+    /// For every version but the current one, which has no upgrade to interrupt.
+    macro_rules! kills {
+        ($version:literal) => {
+            test!(killed_upgrade_of_embedded_store, interrupted::verify_kills($version, Embedded));
+            test!(killed_upgrade_of_redis, interrupted::verify_kills($version, Redis));
         };
     }
 
@@ -116,15 +122,15 @@ mod slow {
     }
 
     versions! {
-        v1 = 1: ;
-        v3 = 3: backups;
-        v5 = 5: backups, cluster;
-        v7 = 7: backups;
-        v8 = 8: backups;
-        v9 = 9: backups;
-        v10 = 10: backups, cluster;
-        v11 = 11: backups;
-        v12 = 12: backups, cluster;
-        v13 = 13: backups, redis_journal;
+        v1 = 1: kills;
+        v3 = 3: kills, backups;
+        v5 = 5: kills, backups, cluster;
+        v7 = 7: kills, backups;
+        v8 = 8: kills, backups;
+        v9 = 9: kills, backups;
+        v10 = 10: kills, backups, cluster;
+        v11 = 11: kills, backups;
+        v12 = 12: kills, backups, cluster;
+        v13 = 13: kills, backups, redis_journal;
     }
 }
