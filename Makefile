@@ -167,7 +167,8 @@ RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build-release
 PGO_DIR := $(TARGET)/pgo
 # Unlike RUSTFLAGS, this variable adds to the flags in .cargo/config.toml.
-USE_PROFILE := $(if $(PGO),CARGO_BUILD_RUSTFLAGS=-Cprofile-use=$(PGO_DIR)/postern.profdata)
+# The linker flag keeps the functions that never ran apart from the others, so that an idle Postern does not page them in.
+USE_PROFILE := $(if $(PGO),CARGO_BUILD_RUSTFLAGS='-Cprofile-use=$(PGO_DIR)/postern.profdata -Clink-arg=-z -Clink-arg=keep-text-section-prefix')
 
 release: $(if $(PGO),pgo-profile) ## Builds a Debian package, a tarball, an SBOM and checksums in target/package; PGO=1 optimises by a profile
 	$(call step,release binary,$(USE_PROFILE) $(BUILD_RELEASE))
