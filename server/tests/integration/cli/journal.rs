@@ -189,6 +189,8 @@ async fn restore_over_a_store_that_went_back_needs_the_flag_for_a_new_vault() {
     redis.stop();
     redis.start_again();
 
+    // An instance that has the later journal would refuse to start.
+    postern.process.set("POSTERN_BACKUP_DIR", "other-instance");
     postern.process.start_again();
     let mut browser = Browser::api_client(postern.process.address, &postern.process.origin());
     let request = browser.request(Method::POST, "/api/v1/vault/totps").header("X-User-Hash", "a".repeat(32));
