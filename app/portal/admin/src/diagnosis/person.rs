@@ -85,19 +85,15 @@ impl DiagnosisService {
             else {
                 continue;
             };
-            let access = catalog.explain_applications(&principal, self.admin.now()).into_iter();
-            for application in access {
-                let is_admitted = application.admitted_as.is_some();
-                let has_used = account.organisation.last_accesses.get(&application.id).is_some();
-                if (is_admitted || has_used)
-                    && catalog.find(&application.id).is_some_and(|it| it.shared_account().is_some())
-                {
-                    losses.shared_accounts.insert(application.name.clone());
-                }
-                losses
-                    .applications
-                    .extend((is_admitted && application.verdict.is_allowed()).then_some(application.name));
-            }
+            let access = catalog.explain_applications(&principal, self.admin.now());
+            let open = access.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
+            losses.applications.extend(open.map(|it| it.name.clone()));
+
+            let shared = access
+                .iter()
+                .filter(|it| it.admitted_as.is_some() || account.organisation.last_accesses.get(&it.id).is_some())
+                .filter(|it| catalog.find(&it.id).is_some_and(|application| application.shared_account().is_some()));
+            losses.shared_accounts.extend(shared.map(|it| it.name.clone()));
 
             let given =
                 account.organisation.groups.iter().filter(|id| !account.organisation.has_group_from_directory(**id));
