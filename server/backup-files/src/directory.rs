@@ -241,7 +241,7 @@ impl BackupDirectory {
         let error = verdict.await.ok()?.err()?;
 
         if let Some((health, coverage)) = health.zip(coverage) {
-            tracing::error!(%error, "the journal is damaged; starting a backup");
+            tracing::error!(%error, "the journal cannot be read; starting a backup");
             coverage.invalidate();
             health.backup_due.notify_one();
         }

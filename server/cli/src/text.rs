@@ -7,7 +7,7 @@ use postern_admin::{
     IssuedRecoveryLink,
 };
 use postern_applications::{LinkStatus, LinkView};
-use postern_backup::{OLD_KEY_GRACE_PERIOD, RotationCounts};
+use postern_backup::{OLD_KEY_GRACE_DAYS, RotationCounts};
 use postern_core::factor::passkey;
 use postern_core::model::typed_text::{is_invisible, is_joiner};
 use postern_core::model::{
@@ -121,7 +121,6 @@ pub fn credentials(key: &ApiKey, secret: &Secret<String>) -> String {
 
 pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
     let RotationCounts { changed, newest, of_api_keys, contended: _, unreadable } = counts;
-    let days = OLD_KEY_GRACE_PERIOD.as_secs() / 86_400;
     let lines = [
         (true, format!("Re-encrypted {changed} records; {newest} already used the newest master key.")),
         (
@@ -143,7 +142,10 @@ pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
         ),
         (
             !drop_old,
-            format!("Keep the older keys for {days} more days: sessions, emails and their links still need them."),
+            format!(
+                "Keep the older keys for {OLD_KEY_GRACE_DAYS} more days: sessions, emails and their links still need \
+                 them."
+            ),
         ),
     ];
     lines.into_iter().filter(|(applies, _)| *applies).map(|(_, line)| line + "\n").collect()

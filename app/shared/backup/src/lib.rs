@@ -40,7 +40,7 @@ pub use demo::{check_not_demo, check_not_portal, stage_demo_marker};
 pub use history::{Divergence, History, MAX_COMMIT_DISTANCE, Point};
 pub use loss::accept_loss;
 pub use lost_pages::LostPages;
-pub use master_keys::{OLD_KEY_GRACE_PERIOD, check_key_ids, required_key_ids};
+pub use master_keys::{OLD_KEY_GRACE_DAYS, OLD_KEY_GRACE_PERIOD, check_key_ids, required_key_ids};
 pub use offline_backup::{OfflineBackup, load_settled_time};
 pub use open::{StoreIdentity, StoreState, check, check_identity, open_store, seal_canary};
 pub use organisation::check_build;

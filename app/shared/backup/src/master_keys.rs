@@ -14,7 +14,9 @@ use super::version::OpenError;
 /// How long an old master key must stay configured after a rotation. Sessions, emails and links are not re-encrypted,
 /// so they still need the old key. The period is one day longer than the time that an owner has to undo a change of
 /// address.
-pub const OLD_KEY_GRACE_PERIOD: Duration = Duration::from_hours(8 * 24);
+pub const OLD_KEY_GRACE_PERIOD: Duration = Duration::from_hours(OLD_KEY_GRACE_DAYS * 24);
+/// [`OLD_KEY_GRACE_PERIOD`] in days, for messages.
+pub const OLD_KEY_GRACE_DAYS: u64 = 8;
 
 const _: () = assert!(OLD_KEY_GRACE_PERIOD.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
 
@@ -112,7 +114,10 @@ fn ids_in_use(keys: Vec<KeyInUse>, now: Timestamp) -> Vec<String> {
 /// Fails if `sealer` lacks one of the `required` master keys.
 pub fn check_key_ids(required: Vec<String>, sealer: &Sealer) -> Result<(), OpenError> {
     let missing: Vec<String> = required.into_iter().filter(|id| !sealer.ids().contains(id)).collect();
-    if missing.is_empty() { Ok(()) } else { Err(OpenError::MasterKeyMissing(missing.join(", "))) }
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(OpenError::MasterKeyMissing { ids: missing.join(", "), grace_days: OLD_KEY_GRACE_DAYS })
 }
 
 /// Updates the master key list by compare-and-set, retrying on conflict.

@@ -16,14 +16,15 @@ pub enum OpenError {
     NoMasterKey,
     #[error(
         "master_key does not decrypt the store: configure the store's key. If you are changing keys, list the new key \
-         first and the old key after it, separated by a comma"
+         first and the old key after it"
     )]
     WrongMasterKey,
     #[error(
-        "some records are encrypted with a master key that is not configured (id {0}): add it to master_key. \
-         You can remove it 8 days after `postern rotate-keys`, or at once after `postern rotate-keys --drop-old`"
+        "some records are encrypted with a master key that is not configured (id {ids}): add it to master_key. \
+         You can remove it {grace_days} days after `postern rotate-keys`, or at once after \
+         `postern rotate-keys --drop-old`"
     )]
-    MasterKeyMissing(String),
+    MasterKeyMissing { ids: String, grace_days: u64 },
     #[error(
         "the store has version \"{0}\", which this postern (store version {STORE_VERSION}) does not know, and was left \
          unchanged: install the version of Postern that last used the store"

@@ -41,7 +41,7 @@ async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
     let app_with_both_keys =
         restart(&app, &[2, 1]).await.expect("the old key opens the records, and the new one seals");
     let missing = restart(&app, &[2]).await.err();
-    assert!(matches!(missing, Some(OpenError::MasterKeyMissing(_))), "{missing:?}");
+    assert!(matches!(missing, Some(OpenError::MasterKeyMissing { .. })), "{missing:?}");
 
     let counts = reseal(&app_with_both_keys).await;
     assert!(counts.changed >= 3, "an account, its address and its activity: {counts:?}");
@@ -70,7 +70,7 @@ async fn key_that_another_instance_still_uses_is_not_retired() {
     old.portal.maintenance.check_store().await.expect("the instance that seals with the old key is well");
 
     app.advance(OLD_KEY_GRACE_PERIOD);
-    assert!(matches!(restart(&app, &[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
+    assert!(matches!(restart(&app, &[2]).await.err(), Some(OpenError::MasterKeyMissing { .. })));
 }
 
 #[tokio::test]

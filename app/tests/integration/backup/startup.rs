@@ -100,7 +100,10 @@ async fn new_master_key_encrypts_but_old_key_is_required_until_rotation() {
     ada.via(&both).submit_email_code(&email_code).await.done();
 
     let newest_alone = deployment.start_with(&[2]).await.err();
-    assert!(matches!(newest_alone, Some(OpenError::MasterKeyMissing(_))), "records are left that the older key sealed");
+    assert!(
+        matches!(newest_alone, Some(OpenError::MasterKeyMissing { .. })),
+        "records are left that the older key sealed"
+    );
     assert!(matches!(deployment.start_with(&[1]).await.err(), Some(OpenError::WrongMasterKey)));
 }
 

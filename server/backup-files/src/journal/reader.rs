@@ -110,7 +110,7 @@ impl JournalReader {
         let encrypted_hash = read_frame(&mut self.input)?;
         self.hash.update(frame(&bytes));
         if !verify_hash(&self.hash.clone().finalize().into(), &encrypted_hash) {
-            return Err(FormatError::Corrupt);
+            return Err(FormatError::NotAuthentic);
         }
         self.hash.update(frame(&encrypted_hash));
 
@@ -130,7 +130,7 @@ impl JournalReader {
     ) -> Result<Option<T>, FormatError> {
         let offset = self.offset();
         match read(self) {
-            Err(FormatError::Corrupt) if !self.was_synced(offset)? => {
+            Err(FormatError::Corrupt | FormatError::NotAuthentic) if !self.was_synced(offset)? => {
                 self.torn_bytes = self.length - offset;
                 Ok(None)
             }

@@ -2,6 +2,7 @@
 
 use postern_admin::checks::Severity::{Advice, Good};
 use postern_admin::checks::{Check, Finding};
+use postern_backup::OLD_KEY_GRACE_DAYS;
 use postern_config::{Config, HAS_ORGANISATION, MasterKeys, PublicOrigin};
 use postern_core::rules::{Availability, SignUp};
 
@@ -70,7 +71,8 @@ fn check_master_keys(keys: &MasterKeys) -> Finding {
         MasterKeys::Configured(keys) if keys.len() > 1 => Check::MasterKey.finding(
             Advice,
             format!(
-                "{} keys are set; run `postern rotate-keys` once, and remove the older ones 8 days after that",
+                "{} keys are set; run `postern rotate-keys` once, and remove the older ones {OLD_KEY_GRACE_DAYS} days \
+                 after that",
                 keys.len()
             ),
         ),

@@ -260,7 +260,7 @@ async fn point_in_time_recovery_replays_the_journal_and_detects_damage() {
     assert!(status == 0 && output.contains("cannot be replayed"), "{output}");
     let restore = || Postern::without_store().run(&["restore", &path, "--check"], &[], &[]);
     let (status, output) = restore();
-    assert!(status == 1 && output.contains("corrupt"), "{output}");
+    assert!(status == 1 && output.contains("it was changed, or was made with another master key"), "{output}");
     std::fs::write(&journal, &original[..last]).expect("a file");
     let (status, output) = restore();
     assert!(status == 0 && output.contains("the last journal entry is incomplete"), "{output}");
