@@ -22,7 +22,7 @@ use postern_config::{AdminCredentials, CertificateSource, Config, HAS_ORGANISATI
 use postern_core::metrics::best_effort;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus};
-use postern_core::seal::MasterBytes;
+use postern_core::seal::{MasterBytes, Sealer};
 use postern_edge::headers;
 use postern_edge::health::{Health, StoreHealth};
 use postern_identity::email::HeldEmails;
@@ -116,7 +116,10 @@ impl App {
 
         let due_lanes = Arc::new(DueLanes::default());
         let keys = load_or_generate_keys(config, &store, &platform).await?;
-        postern_cli::check_redis_not_behind(config, &store, &keys).await?;
+        // A portal that is closed because of a loss may start, since it admits nobody.
+        if !store.has_lost_access_change().await? {
+            postern_cli::check_not_behind(config, &*store.store(), &keys).await?;
+        }
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
         services.maintenance.claim_store().await?;
         if is_upgraded {
@@ -406,10 +409,6 @@ async fn open_services(
     keys: &[MasterBytes],
     due_lanes: Arc<DueLanes>,
 ) -> Result<Arc<Services>> {
-    // Commands still work on a Redis that is behind its backups, so that an operator can revoke access again.
-    if !config.store().is_shared() {
-        postern_cli::check_not_behind(config, &*store.store(), keys).await?;
-    }
     store.set_fence(&postern_backup::version_key(), postern_backup::current_stamp());
     store.set_access_records(decides_access);
 
@@ -449,6 +448,7 @@ pub async fn open_for_command(config: &Config) -> Result<(Arc<Services>, OpenSto
     if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, HAS_ORGANISATION, now).await? {
         bail!("the store is empty; start the server first");
     }
+    postern_cli::close_if_behind(config, &store, &keys).await?;
 
     let services = open_services_on_store(config, &store, &keys).await?;
     // Complete an upgrade or a restore that was interrupted. A failure is only logged, so that it cannot prevent a
@@ -457,12 +457,27 @@ pub async fn open_for_command(config: &Config) -> Result<(Arc<Services>, OpenSto
     Ok((services, store))
 }
 
+/// Checks that a command would not be the first to encrypt with a new master key, which a running portal may lack.
+async fn check_newest_key_is_loaded(store: &dyn Store, keys: &[MasterBytes]) -> Result<()> {
+    let in_use = postern_backup::required_key_ids(store, SystemClock.now()).await?;
+    let is_new = Sealer::new(keys).is_some_and(|sealer| !in_use.contains(&sealer.ids()[0]));
+    if is_new && postern_store::has_instances(store).await? {
+        bail!("the running portal does not use the first master key yet; restart the portal, and try again");
+    }
+    Ok(())
+}
+
 /// Like [`open_for_command`], but uses an already open store.
 pub(crate) async fn open_services_on_store(
     config: &Config,
     store: &OpenStore,
     keys: &[MasterBytes],
 ) -> Result<Arc<Services>> {
+    if config.store().is_shared() {
+        check_newest_key_is_loaded(&*store.store(), keys).await?;
+    } else {
+        postern_cli::check_not_behind(config, &*store.store(), keys).await?;
+    }
     let services = open_services(config, store, &Platform::default(), keys, Arc::default()).await?;
     // Load the settled time, which protects old data from a wrong clock. A command uses that time, but only a server
     // advances it.

@@ -9,7 +9,7 @@ use postern_platform::files::check_writable;
 use postern_platform::{SystemClock, SystemEntropy};
 
 use super::commands::{Connection, Request};
-use super::loss::{check_not_behind, check_redis_not_behind};
+use super::loss::check_not_behind;
 use super::start_conditions::StartConditions;
 use super::{scratch, upgrade};
 
@@ -60,10 +60,9 @@ pub async fn probe_store(config: &Config) -> Result<String> {
     }
 
     let state = postern_backup::check(store, &master_keys, expected.as_deref(), HAS_ORGANISATION, now).await?;
-    if is_embedded {
+    if !open_store.has_lost_access_change().await? {
         check_not_behind(config, store, &master_keys).await?;
     }
-    check_redis_not_behind(config, &open_store, &master_keys).await?;
 
     let status = open_store.status().await;
     let kind = if status.is_shared { "Redis" } else { "the embedded store" };

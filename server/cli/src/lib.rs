@@ -62,7 +62,7 @@ use commands::{AccountsSubcommand, ApiKeysSubcommand, AuditCommand, InvitationsC
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
-pub use loss::{check_not_behind, check_redis_not_behind};
+pub use loss::{check_not_behind, close_if_behind};
 pub use organisation::OrganisationServices;
 pub use portal::{CommandServices, Portal};
 use quorum::QuorumArgs;

@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use anyhow::{Result, bail};
 use postern_backup::{BackupSealer, OpenError, StoreState};
-use postern_backup_files::find_later_changes;
+use postern_backup_files::{DataLoss, find_later_changes};
 use postern_config::{Config, HAS_ORGANISATION};
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
 use postern_platform::{SystemClock, SystemEntropy};
-use postern_store::OpenStore;
+use postern_store::{OpenStore, has_instances};
 
 use crate::commands::{self, Connection, Request};
 use crate::launch;
@@ -22,7 +22,7 @@ use crate::portal::Portal;
 ///
 /// # Errors
 ///
-/// Fails with [`DataLoss`](postern_backup_files::DataLoss) if the store is behind the files in `backup.dir`.
+/// Fails with [`DataLoss`] if the store is behind the files in `backup.dir`.
 pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[MasterBytes]) -> Result<()> {
     if let Some(backup) = &config.backup
         && let Some(sealer) = BackupSealer::new(keys, Arc::new(SystemEntropy))
@@ -33,23 +33,29 @@ pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[Master
     Ok(())
 }
 
-/// Runs [`check_not_behind`] for the start of a portal on Redis, unless an instance has seen the loss happen. The portal
-/// then starts, and is closed if the loss requires it.
+/// Closes the portal if it is stopped and its Redis [is behind](check_not_behind). Commands still work then, so that an
+/// operator can revoke access again. But after their first write, the next start could no longer prove the loss.
 ///
 /// # Errors
 ///
-/// As [`check_not_behind`], and if Redis is unavailable.
-pub async fn check_redis_not_behind(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<()> {
-    if config.store().is_shared() && store.rollback().await?.is_none() {
-        check_not_behind(config, &*store.store(), keys).await?;
+/// Fails if Redis is unavailable.
+pub async fn close_if_behind(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<()> {
+    if !store.is_shared() || has_instances(&*store.store()).await? {
+        return Ok(());
+    }
+    if let Err(error) = check_not_behind(config, &*store.store(), keys).await {
+        let loss: DataLoss = error.downcast()?;
+        store.record_lost_access_change(SystemClock.now()).await?;
+        eprintln!("postern: the portal admits nobody; {loss}");
     }
     Ok(())
 }
 
 /// Runs `postern accept-loss`.
 pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
-    let mut is_recorded = false;
-    if config.store().is_shared() || (config.store().exists() && Connection::open(&config.data_dir).await?.is_none()) {
+    let is_recorded =
+        config.store().is_shared() || (config.store().exists() && Connection::open(&config.data_dir).await?.is_none());
+    if is_recorded {
         let open_store = config.store().open_for_upgrade().await?;
         let store = &*postern_migrations::readable(&open_store).await?;
         let keys = config.existing_master_keys()?;
@@ -61,12 +67,9 @@ pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
             Err(error) => bail!(error),
         };
 
-        // If the store is embedded or needs an upgrade, record the acceptance directly. The request below and
-        // `postern upgrade` would both refuse to open such a store while it is behind its backups.
-        is_recorded = needs_upgrade || !config.store().is_shared();
-        if is_recorded {
-            postern_backup::accept_loss(store, &SystemEntropy, now).await?;
-        }
+        // Record the acceptance directly, because the request below and `postern upgrade` would both find that the
+        // store is behind its backups.
+        postern_backup::accept_loss(store, &SystemEntropy, now).await?;
         open_store.forget_rollback().await?;
         if needs_upgrade {
             outln!("Run `{}`, and then this command again.", launch::command("upgrade"));

@@ -51,13 +51,22 @@ impl InstanceLease {
     }
 }
 
+/// Returns whether a server instance is running against the store.
+///
+/// # Errors
+///
+/// Fails if the store is unavailable.
+pub async fn has_instances(store: &dyn Store) -> Result<bool, StoreError> {
+    Ok(!store.slots(RECORD_NAME, SystemClock.now()).await?.is_empty())
+}
+
 /// Checks that no server instance is running against the store.
 ///
 /// # Errors
 ///
 /// Fails if one is, or the store is unavailable.
 pub async fn check_no_instances(store: &dyn Store) -> Result<(), StoreError> {
-    if store.slots(RECORD_NAME, SystemClock.now()).await?.is_empty() {
+    if !has_instances(store).await? {
         return Ok(());
     }
     let seconds = LEASE_TTL.as_secs();

@@ -17,7 +17,7 @@ mod timed;
 
 pub use self::embedded::{Change, ChangeLog, EmbeddedStore, JoinOnDrop, install_panic_hook};
 pub use self::error::OpenError;
-pub use self::instances::{InstanceLease, check_no_instances};
+pub use self::instances::{InstanceLease, check_no_instances, has_instances};
 pub use self::marker::{marker_path, read_marker, write_marker};
 pub use self::open_store::{OpenStore, StoreConfig};
 pub use self::redis::{

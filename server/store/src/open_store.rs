@@ -251,6 +251,19 @@ impl OpenStore {
         }
     }
 
+    /// Returns whether a recorded [rollback](Self::rollback) keeps the portal closed.
+    pub async fn has_lost_access_change(&self) -> Result<bool, StoreError> {
+        Ok(self.rollback().await?.is_some_and(|rollback| rollback.has_lost_access_change))
+    }
+
+    /// Records a [rollback](Self::rollback) that closes the portal. The embedded store keeps no such record.
+    pub async fn record_lost_access_change(&self, now: Timestamp) -> Result<(), StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(()),
+            Adapter::Redis(redis) => redis.record_lost_access_change(now).await,
+        }
+    }
+
     /// Clears the recorded [rollback](Self::rollback), so that it is no longer reported.
     pub async fn forget_rollback(&self) -> Result<(), StoreError> {
         match &self.adapter {

@@ -272,7 +272,7 @@ impl Restore<'_> {
         ensure!(!exists || self.args.replace, NOT_EMPTY);
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
         if plan.report.used_newer_store {
-            ensure!(!open_store.rollback().await?.is_some_and(|it| it.has_lost_access_change), LACKS_LOST_CHANGES);
+            ensure!(!open_store.has_lost_access_change().await?, LACKS_LOST_CHANGES);
         }
 
         if exists && !plan.report.used_newer_store && !self.args.no_save {

@@ -187,6 +187,15 @@ impl RedisStore {
         Box::pin(self.rollback()).await.map_or(true, |found| found.is_some_and(|found| found.has_lost_access_change))
     }
 
+    /// Records the loss of an access change, for a rollback that no process has seen happen. This closes the portal.
+    pub async fn record_lost_access_change(&self, now: Timestamp) -> Result<()> {
+        let counter = &self.names.commit_counter();
+        let fields = [("rolled-back-at", arg(now.unix_secs())), ("access-lost", arg(1))];
+        let fields = &fields;
+        let set = |client: Client| async move { client.hset(counter, fields.to_vec()).await };
+        self.primaries.send(counter, Ack::Primary, set).await.map_err(to_store_error)
+    }
+
     /// Clears the recorded rollback, so that it is no longer reported, and the portal opens again.
     pub async fn forget_rollback(&self) -> Result<()> {
         let counter = &self.names.commit_counter();

@@ -358,6 +358,22 @@ async fn master_key_can_be_rotated_while_server_is_running() {
 }
 
 #[tokio::test]
+async fn command_does_not_use_a_master_key_that_the_running_portal_lacks() {
+    let mut postern = Postern::redis().with_account().await.running();
+    let keys = format!("{},{}", BASE64.encode(&[8; 32]), BASE64.encode(&MASTER));
+
+    for args in [&["rotate-keys"][..], &["accounts", "list"], &["backup", "manual.backup"]] {
+        let (status, output) = postern.run(args, &[("POSTERN_MASTER_KEY", &keys)], &[]);
+        assert!(status == 1 && output.contains("restart the portal"), "{args:?}: {output}");
+    }
+    assert!(postern.accounts(&["list"]).expect("the old key is enough").contains(ADA));
+
+    postern.process.stop();
+    postern.process.set("POSTERN_MASTER_KEY", &keys);
+    assert_eq!(postern.running().run(&["rotate-keys"], &[], &[]).0, 0);
+}
+
+#[tokio::test]
 async fn restore_over_diverged_store_requires_discard_newer_flag() {
     let postern = Postern::embedded().await.with_account().await;
     let [store, copy] = ["postern.redb", "copy"].map(|name| postern.process.data_dir().join(name));

@@ -131,7 +131,13 @@ pub async fn with_older_store(postern: Postern, backups: usize) -> (Postern, Tem
 }
 
 mod slow {
+    use testkit::browser::Browser;
+
     use super::*;
+
+    async fn front_page_status(postern: &Postern) -> u16 {
+        Browser::new(postern.process.address, &postern.process.origin()).get("/").await.status
+    }
 
     #[tokio::test]
     async fn restore_does_not_choose_between_histories_that_parted_at_a_snapshot_of_the_machine() {
@@ -246,6 +252,44 @@ mod slow {
             assert!(is_ada_disabled(&postern));
             assert_green(&postern);
         }
+    }
+
+    #[tokio::test]
+    async fn command_that_writes_to_an_older_redis_leaves_the_portal_closed() {
+        for command in [&["audit", "export"][..], &["backup", "manual.backup"], &["groups", "create", "staff"]] {
+            let (mut postern, _dir) = with_older_store(Postern::redis(), 0).await;
+
+            let (status, output) = postern.run(command, &[], &[]);
+            assert!(status == 0 && output.contains("went back to older data"), "{command:?}: {output}");
+
+            postern.process.start_again();
+            assert_eq!(front_page_status(&postern).await, 503, "{command:?}");
+            postern.process.stop();
+            succeed(&postern, &["accept-loss"]);
+            postern.process.start_again();
+            assert_eq!(front_page_status(&postern).await, 200, "{command:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn earlier_loss_of_audit_events_does_not_let_an_older_redis_start() {
+        let (mut postern, dir) = with_first_backup(Postern::redis()).await;
+        postern.process.start_again();
+        let snapshot = Snapshot::take(&postern);
+        succeed(&postern, &["audit", "export"]);
+        postern.process.wait_for_line("audit.exported");
+        snapshot.roll_back(&mut postern);
+        postern.process.wait_for_line("the store lost confirmed changes");
+        postern.process.stop();
+
+        let snapshot = Snapshot::take(&postern);
+        serve_change(&mut postern, &["disable"], dir.path(), 0);
+        snapshot.roll_back(&mut postern);
+
+        let (status, output) = postern.run(&["check-config", "--connect"], &[], &[]);
+        assert!(status == 1 && output.contains("went back to older data"), "{output}");
+        let (status, output) = postern.run(&["serve"], &[], &[]);
+        assert!(status == 1 && output.contains("went back to older data"), "{output}");
     }
 
     #[tokio::test]

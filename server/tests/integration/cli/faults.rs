@@ -238,7 +238,7 @@ async fn redis_restarts_from_older_files(check: Check) {
 
 async fn redis_is_behind_its_backups(check: Check) {
     let (mut postern, dir) = with_older_store(Postern::redis(), 1).await;
-    // Once it has a change of its own, the store could also be the original of a copy, so the portal starts.
+    // After a command, the portal starts, and is closed.
     succeed(&postern, "groups create staff");
     start(&mut postern);
     assert!(expect(&postern, check, Problem).await.contains("went back to older data"));
