@@ -22,7 +22,7 @@ use postern_config::{AdminCredentials, CertificateSource, Config, HAS_ORGANISATI
 use postern_core::metrics::best_effort;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus};
-use postern_core::seal::{MasterBytes, Sealer};
+use postern_core::seal::MasterBytes;
 use postern_edge::headers;
 use postern_edge::health::{Health, StoreHealth};
 use postern_identity::email::HeldEmails;
@@ -457,16 +457,6 @@ pub async fn open_for_command(config: &Config) -> Result<(Arc<Services>, OpenSto
     Ok((services, store))
 }
 
-/// Checks that a command would not be the first to encrypt with a new master key, which a running portal may lack.
-async fn check_newest_key_is_loaded(store: &dyn Store, keys: &[MasterBytes]) -> Result<()> {
-    let in_use = postern_backup::required_key_ids(store, SystemClock.now()).await?;
-    let is_new = Sealer::new(keys).is_some_and(|sealer| !in_use.contains(&sealer.ids()[0]));
-    if is_new && postern_store::has_instances(store).await? {
-        bail!("the running portal does not use the first master key yet; restart the portal, and try again");
-    }
-    Ok(())
-}
-
 /// Like [`open_for_command`], but uses an already open store.
 pub(crate) async fn open_services_on_store(
     config: &Config,
@@ -474,7 +464,7 @@ pub(crate) async fn open_services_on_store(
     keys: &[MasterBytes],
 ) -> Result<Arc<Services>> {
     if config.store().is_shared() {
-        check_newest_key_is_loaded(&*store.store(), keys).await?;
+        postern_cli::check_newest_key_is_loaded(&*store.store(), keys, SystemClock.now()).await?;
     } else {
         postern_cli::check_not_behind(config, &*store.store(), keys).await?;
     }

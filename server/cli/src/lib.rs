@@ -67,6 +67,7 @@ pub use organisation::OrganisationServices;
 pub use portal::{CommandServices, Portal};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
+pub use start_conditions::check_newest_key_is_loaded;
 pub use startup::{announce_empty_store, explain_open_error, listen, startup_summary};
 pub use upgrade::open_at_start;
 

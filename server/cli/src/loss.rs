@@ -16,6 +16,7 @@ use crate::commands::{self, Connection, Request};
 use crate::launch;
 use crate::output::outln;
 use crate::portal::Portal;
+use crate::start_conditions::check_newest_key_is_loaded;
 
 /// Checks that the backup and journal files contain no changes that the store lacks. Call this before anything writes
 /// to the store, because after a write the store and those files have diverged.
@@ -33,14 +34,15 @@ pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[Master
     Ok(())
 }
 
-/// Closes the portal if it is stopped and its Redis [is behind](check_not_behind). Commands still work then, so that an
-/// operator can revoke access again. But after their first write, the next start could no longer prove the loss.
+/// Closes the portal if its Redis [is behind](check_not_behind). Commands still work then, so that an operator can
+/// revoke access again. But after their first write, the next start could no longer prove the loss.
 ///
 /// # Errors
 ///
 /// Fails if Redis is unavailable.
 pub async fn close_if_behind(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<()> {
-    if !store.is_shared() || has_instances(&*store.store()).await? {
+    // An instance that has seen the loss knows better what was lost. Its lease alone could be part of the older data.
+    if !store.is_shared() || (store.rollback().await?.is_some() && has_instances(&*store.store()).await?) {
         return Ok(());
     }
     if let Err(error) = check_not_behind(config, &*store.store(), keys).await {
@@ -67,6 +69,9 @@ pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
             Err(error) => bail!(error),
         };
 
+        if open_store.is_shared() && !needs_upgrade {
+            check_newest_key_is_loaded(store, &keys, now).await?;
+        }
         // Record the acceptance directly, because the request below and `postern upgrade` would both find that the
         // store is behind its backups.
         postern_backup::accept_loss(store, &SystemEntropy, now).await?;

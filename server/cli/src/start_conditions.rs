@@ -1,12 +1,29 @@
 //! What a store requires of the configuration at the next start, such as the right master keys. While a portal is
 //! running, `check-config --connect` cannot open the embedded store, so it asks the portal for these conditions.
 
+use anyhow::bail;
 use postern_backup::{OpenError, check_build, check_key_ids, check_not_demo, check_not_portal, required_key_ids};
 use postern_config::HAS_ORGANISATION;
 use postern_core::model::Timestamp;
 use postern_core::port::{Store, StoreError};
 use postern_core::seal::{MasterBytes, Sealer};
+use postern_store::has_instances;
 use serde::{Deserialize, Serialize};
+
+/// Checks that a command on Redis would not be the first to encrypt with a new master key, which a running portal may
+/// lack.
+///
+/// # Errors
+///
+/// Fails if it would, or if Redis is unavailable.
+pub async fn check_newest_key_is_loaded(store: &dyn Store, keys: &[MasterBytes], now: Timestamp) -> anyhow::Result<()> {
+    let in_use = required_key_ids(store, now).await?;
+    let is_new = Sealer::new(keys).is_some_and(|sealer| !in_use.contains(&sealer.ids()[0]));
+    if is_new && has_instances(store).await? {
+        bail!("the running portal does not use the first master key yet; restart the portal, and try again");
+    }
+    Ok(())
+}
 
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct StartConditions {

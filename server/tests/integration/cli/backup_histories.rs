@@ -131,7 +131,9 @@ pub async fn with_older_store(postern: Postern, backups: usize) -> (Postern, Tem
 }
 
 mod slow {
+    use data_encoding::BASE64;
     use testkit::browser::Browser;
+    use testkit::commands::MASTER;
 
     use super::*;
 
@@ -269,6 +271,36 @@ mod slow {
             postern.process.start_again();
             assert_eq!(front_page_status(&postern).await, 200, "{command:?}");
         }
+    }
+
+    #[tokio::test]
+    async fn lease_in_the_older_data_does_not_keep_a_command_from_closing_the_portal() {
+        let (mut postern, _dir) = with_first_backup(Postern::redis()).await;
+        postern.process.start_again();
+        let snapshot = Snapshot::take(&postern);
+        succeed(&postern, &["accounts", "disable", ADA]);
+        postern.process.stop();
+        snapshot.roll_back(&mut postern);
+
+        succeed(&postern, &["audit", "export"]);
+
+        postern.process.start_again();
+        assert_eq!(front_page_status(&postern).await, 503);
+    }
+
+    #[tokio::test]
+    async fn accept_loss_that_is_refused_for_its_master_key_leaves_the_portal_closed() {
+        let (mut postern, _dir) = with_older_store(Postern::redis(), 0).await;
+        succeed(&postern, &["audit", "export"]);
+        postern.process.start_again();
+
+        let keys = format!("{},{}", BASE64.encode(&[8; 32]), BASE64.encode(&MASTER));
+        let (status, output) = postern.run(&["accept-loss"], &[("POSTERN_MASTER_KEY", &keys)], &[]);
+        assert!(status == 1 && output.contains("restart the portal"), "{output}");
+
+        postern.process.stop();
+        postern.process.start_again();
+        assert_eq!(front_page_status(&postern).await, 503);
     }
 
     #[tokio::test]
