@@ -30,7 +30,7 @@ impl Management {
 impl RoleService {
     /// Gives an account a role, replacing any role that it had. The role can be used only once the account has a
     /// console passkey. Pass the passkey's `approval_code` to approve it now, or call
-    /// [`AccountService::approve_passkey`] later.
+    /// [`postern_admin::AccountService::approve_passkey`] later.
     ///
     /// # Errors
     ///
