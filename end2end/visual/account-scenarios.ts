@@ -4,7 +4,6 @@ import { SecurityKey } from "../fixtures/security-key.ts";
 import { t } from "../pages/i18n.ts";
 import { ADA } from "../pages/visitor.ts";
 import type { Scenario } from "./scenarios.ts";
-import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 export const accountScenarios: Record<string, Scenario> = {
   async "sign-up"(visitor, checkpoint) {
@@ -152,13 +151,9 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("passkey-offer-cancelled");
   },
 
-  async "account action"(visitor, checkpoint, portal) {
+  async "account action"(visitor, checkpoint) {
     const { account, removeFactor, endSessions, changeAddress, deleteAccount, signIn } = visitor;
     await visitor.signInByEmail();
-    await changeAddress.open();
-    await changeAddress.requestCode("grace@example.org");
-    await changeAddress.expectMessage("We sent a code a moment ago.");
-    await checkpoint("address-too-soon");
     await visitor.enrolTotp();
     await visitor.enrolHotp();
     await account.startRemoval("Hardware token");
@@ -173,9 +168,11 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("address-ask");
     await changeAddress.requestCode(ADA);
     await checkpoint("address-same");
-    portal.clock.advance(COOLDOWN_SECONDS);
     await changeAddress.requestCode("grace@example.org");
     await checkpoint("address-sent");
+    await visitor.emailCode.resend();
+    await changeAddress.expectMessage("We sent a code a moment ago.");
+    await checkpoint("address-too-soon");
     await changeAddress.type("000");
     await checkpoint("address-code-malformed");
     await deleteAccount.open();
