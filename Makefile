@@ -98,14 +98,15 @@ test-slow: setup-test-slow book small-build build ## Tests HTTP, commands, proxi
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
 	$(call step,browser tests of the small build,cd end2end; POSTERN_BIN='$(SMALL_BINARY)' npm run --silent test:small)
 
+# The installation starts afresh, because Cargo would reuse the crates of another commit with the same version.
 test-extended: setup-test-slow build ## Repeats tests on Redis and with a random seed, and checks accessibility and the rustdoc; needs micromamba
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,documentation tests,$(CARGO_TEST) --doc)
 	$(call step,HTTP tests on Redis,$(CARGO_TEST) --tests -- $(REDIS_COPIES))
 	$(call step,state machine with a random seed,export PROPTEST_RNG_SEED=$$RANDOM$$RANDOM; echo "PROPTEST_RNG_SEED=$$PROPTEST_RNG_SEED"; \
 	$(TEST_FAST_CRATES) -- state_machine$(SLOW))
-	$(call step,install from git with other compiler flags,cd /; RUSTFLAGS=-Ctarget-cpu=native cargo install --locked --debug --force \
-	--git 'file://$(CURDIR)' --target-dir '$(TARGET)/from-git' --root '$(TARGET)/from-git'; \
+	$(call step,install from git with other compiler flags,cd /; rm -rf '$(TARGET)/from-git'; RUSTFLAGS=-Ctarget-cpu=native \
+	cargo install --locked --debug --git 'file://$(CURDIR)' --target-dir '$(TARGET)/from-git' --root '$(TARGET)/from-git'; \
 	cd '$(CURDIR)/end2end'; POSTERN_BIN='$(TARGET)/from-git/bin/postern' npx playwright test walkthrough/ --project redis)
 	$(call step,accessibility sweep,cd end2end; $(DEBUG_BINARY) npm run --silent test:sweep)
 
