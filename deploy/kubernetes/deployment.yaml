@@ -39,7 +39,7 @@ spec:
           topologyKey: kubernetes.io/hostname
       containers:
         - name: postern
-          image: registry.example.org/postern:0.7.0
+          image: registry.example.org/postern:0.8.0
           envFrom:
             - configMapRef: { name: postern }
             - secretRef: { name: postern }

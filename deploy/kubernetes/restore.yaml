@@ -45,7 +45,7 @@ spec:
             - { name: data, mountPath: /data }
       containers:
         - name: postern
-          image: registry.example.org/postern:0.7.0
+          image: registry.example.org/postern:0.8.0
           args: [restore, /data/download, --replace]
           envFrom:
             - configMapRef: { name: postern }

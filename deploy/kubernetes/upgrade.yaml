@@ -21,7 +21,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: postern
-          image: registry.example.org/postern:0.7.0
+          image: registry.example.org/postern:0.8.0
           args: [upgrade]
           envFrom:
             - configMapRef: { name: postern }
