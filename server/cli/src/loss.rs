@@ -41,7 +41,8 @@ pub async fn check_not_behind(config: &Config, store: &dyn Store, keys: &[Master
 ///
 /// Fails if Redis is unavailable.
 pub async fn close_if_behind(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<()> {
-    // An instance that has seen the loss knows better what was lost. Its lease alone could be part of the older data.
+    // If a running instance has recorded the rollback, it has already decided whether to close the portal. A lease
+    // without that record proves nothing, because the older data may contain the lease of a stopped instance.
     if !store.is_shared() || (store.rollback().await?.is_some() && has_instances(&*store.store()).await?) {
         return Ok(());
     }

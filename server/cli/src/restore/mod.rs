@@ -385,7 +385,7 @@ impl Restore<'_> {
         let admin = services.admin.for_command(&process::current_actor_name());
         admin.record(Action::StoreRestored, &format!("{source}, as of {as_of}")).await?;
 
-        // This comes first, because the next start resumes an interrupted rebuild, but does not count.
+        // Count before the long rebuild, because a start resumes an interrupted rebuild, but never recounts the users.
         services.mfa_api.recount_users().await?;
         services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))

@@ -238,7 +238,7 @@ async fn redis_restarts_from_older_files(check: Check) {
 
 async fn redis_is_behind_its_backups(check: Check) {
     let (mut postern, dir) = with_older_store(Postern::redis(), 1).await;
-    // After a command, the portal starts, and is closed.
+    // The command closes the portal, which can then start instead of being refused.
     succeed(&postern, "groups create staff");
     start(&mut postern);
     assert!(expect(&postern, check, Problem).await.contains("went back to older data"));
