@@ -122,6 +122,7 @@ impl App {
         }
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
         services.maintenance.claim_store().await?;
+        services.maintenance.record_settings().await;
         if is_upgraded {
             best_effort("rebuild", services.maintenance.rebuild_if_needed().await);
         }

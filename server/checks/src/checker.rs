@@ -22,6 +22,7 @@ use postern_backup_files::{Backup, BackupCatalog, BackupDirectory, BackupHealth,
 use postern_config::BackupSettings;
 use postern_core::metrics::best_effort;
 use postern_core::port::Revision;
+use postern_core::rules::SignUp;
 use postern_edge::health::Health;
 use postern_identity::Backend;
 use postern_identity::schedule::{self, Fingerprint, Schedule};
@@ -108,6 +109,7 @@ impl Checker {
             findings.push(data::judge_clock(sources.backend.time_bounds()));
             findings.extend(sources.check_mail());
             findings.extend(sources.check_certificate());
+            findings.extend(sources.check_second_factor());
 
             // While the store is down, every check that reads it fails too. Report that outage only once.
             let is_store_down = results.iter().any(|result| result.as_ref().is_err_and(|it| it.check == Check::Store));
@@ -257,6 +259,17 @@ impl Sources {
             Some(leaf) => certificate::judge(leaf.not_before..leaf.not_after, self.backend.now()),
             None => Check::Certificate
                 .finding(Problem, "the certificate is not issued yet; see the portal's log for the reason"),
+        })
+    }
+
+    /// Advises a closed portal to require a second factor, unless its operator has decided against that.
+    fn check_second_factor(&self) -> Option<Finding> {
+        let settings = &self.backend.settings;
+        let is_lax = settings.is_second_factor_unset && !settings.require_second_factor;
+        (is_lax && settings.sign_up != SignUp::Open && !settings.is_demo).then(|| {
+            let text = "an email code alone opens an account that has no second factor; set require_second_factor = \
+                        true, which gives people 7 days to add one, or set it to false to keep this";
+            Check::SecondFactor.finding(Advice, text)
         })
     }
 

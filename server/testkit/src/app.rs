@@ -256,6 +256,13 @@ impl TestApp {
         self.address = self.start_instance().await;
     }
 
+    /// Like [`restart`](Self::restart), with one setting changed. An empty `value` unsets it.
+    pub async fn restart_with(&mut self, name: &str, value: &str) {
+        self.settings.retain(|(known, _)| known != name);
+        self.settings.push((name.to_owned(), value.to_owned()));
+        self.restart().await;
+    }
+
     /// Waits until the embedded store's file is closed. A cancelled task may still be in a blocking read that keeps the
     /// file open. In production, the exit of the process would end that read.
     async fn wait_for_store_file(&self) {

@@ -132,6 +132,6 @@ mod slow {
         v11 = 11: kills, backups;
         v12 = 12: kills, backups, cluster;
         v13 = 13: kills, backups, redis_journal;
-        v14 = 14: backups, cluster, redis_journal;
+        v14 = 14: kills, backups, cluster, redis_journal;
     }
 }

@@ -38,6 +38,9 @@ pub enum Check {
     PublicOrigin,
     MasterKey,
     Strangers,
+    #[serde(rename = "require_second_factor")]
+    #[strum(serialize = "require_second_factor")]
+    SecondFactor,
     #[serde(rename = "level 3")]
     #[strum(serialize = "level 3")]
     Level3,

@@ -25,6 +25,7 @@ mod organisation;
 mod passkey_hosts;
 mod queued_jobs;
 mod rebuild;
+mod recorded_settings;
 mod restore;
 mod rotation;
 mod scratch;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
 
 use data_encoding::HEXLOWER;
-use postern_core::engine::Records;
+use postern_core::engine::{Records, Transaction};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreError, Write};
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
@@ -13,9 +13,9 @@ use postern_identity::{Adapters, Backend, Settings, audit, portal_key};
 use zeroize::Zeroizing;
 
 use super::demo::check_not_demo;
-use super::master_keys;
 use super::organisation::check_build;
 use super::version::{OpenError, check_layout, check_version, current_stamp, version_key};
+use super::{master_keys, recorded_settings};
 
 /// A known plaintext, which shows whether the master key is the right one.
 const CANARY: &[u8] = b"postern canary";
@@ -28,7 +28,7 @@ const CANARY: &[u8] = b"postern canary";
 pub async fn open_store(
     adapters: Adapters,
     masters: &[MasterBytes],
-    settings: Settings,
+    mut settings: Settings,
 ) -> Result<(Backend, StoreIdentity), OpenError> {
     let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
     let store = &*adapters.store;
@@ -57,7 +57,10 @@ pub async fn open_store(
     let restored_at = restored_at(store, now).await?;
 
     let Adapters { store, session_records, clock, entropy, blocking_pool, .. } = adapters;
+    let store: Arc<dyn Store> = Arc::new(audit::TrialBarrier(store));
     let records = Records { store: Arc::clone(&store), sealer: Arc::new(sealer), entropy: Arc::clone(&entropy) };
+    let applied = recorded_settings::apply(&mut Transaction::new(&records, now), &mut settings).await;
+    applied.map_err(|error| StoreError::Unavailable(error.to_string()))?;
     let session_records =
         session_records.unwrap_or_else(|| Arc::new(StoreSessionRecords { store: store.clone(), clock: clock.clone() }));
     let backend =

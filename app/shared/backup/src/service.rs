@@ -22,6 +22,7 @@ use super::demo::{check_not_demo, check_not_portal, write_marker};
 use super::master_keys::{has_newest, list_key, register_newest};
 use super::open::{StoreIdentity, is_canary};
 use super::organisation::{self, check_build};
+use super::recorded_settings;
 use super::tables::portal_marker;
 use super::version::{OpenError, Stamp, State};
 
@@ -126,6 +127,12 @@ impl Maintenance {
             organisation::write_marker(backend).await.map_err(|error| StoreError::Unavailable(error.to_string()))?;
         }
         check_build(&*backend.store, backend.settings.has_organisation, backend.now()).await
+    }
+
+    /// Records the settings that later starts need to know. Only a server calls this, because a command may run with
+    /// other settings. A failure is only logged, so that the portal still starts when the store is full.
+    pub async fn record_settings(&self) {
+        metrics::best_effort("recorded settings", recorded_settings::record(&self.identity.backend).await);
     }
 
     /// Marks the store as a demo's if this process is a demo, and otherwise as a real portal's.

@@ -5,7 +5,7 @@ use postern_core::port::{Key, Store, StoreError};
 use postern_identity::portal_key;
 
 /// The version of the stored data that this binary reads and writes. `postern-migrations` converts the earlier ones.
-pub const STORE_VERSION: u32 = 14;
+pub const STORE_VERSION: u32 = 15;
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]

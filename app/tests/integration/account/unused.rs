@@ -83,7 +83,7 @@ async fn session_activity_extends_account_expiry() {
 
 #[tokio::test]
 async fn account_is_found_by_address_after_long_session_extended_its_expiry() {
-    let session_timeouts = SessionTimeouts { idle: MONTH, max_lifetime: MONTH, stay: None };
+    let session_timeouts = SessionTimeouts { idle: MONTH, max_lifetime: MONTH, stay: None, earlier: None };
     let app = start(Settings { session_timeouts, ..monthly_expiry() }).await;
     let ada = email_account(&app).await;
     app.advance_to_just_before(MONTH);

@@ -8,6 +8,7 @@
 mod testing;
 mod v11;
 mod v13;
+mod v14;
 mod v3;
 mod v5;
 mod v7;
@@ -40,6 +41,7 @@ const VERSIONS: &[Version] = &[
     // Builds between 0.7.0 and 0.8.0 left the records as they were, so their step reads the forms of both.
     Version { number: 12, release: "0.7.0", step: |_| Ok(()) },
     Version { number: 13, release: "0.8.0-dev", step: v13::migrate },
+    Version { number: 14, release: "0.8.0", step: v14::migrate },
 ];
 
 const _: () = assert!(VERSIONS[VERSIONS.len() - 1].number + 1 == STORE_VERSION, "a new store version needs a step");

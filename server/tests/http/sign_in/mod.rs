@@ -1,5 +1,6 @@
 //! Signing in, signing up and step-up.
 
+mod changed_settings;
 mod devices;
 mod enumeration;
 pub mod factors;

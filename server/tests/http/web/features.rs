@@ -34,7 +34,8 @@ async fn feature_that_is_off_has_no_routes_links_or_documentation() {
 
 #[tokio::test]
 async fn with_restricted_sign_up_only_accounts_create_anything() {
-    let app = TestApp::with(Backend::Embedded, &[("POSTERN_SIGN_UP", "example.org")]).await;
+    let settings = [("POSTERN_SIGN_UP", "example.org"), ("POSTERN_REQUIRE_SECOND_FACTOR", "false")];
+    let app = TestApp::with(Backend::Embedded, &settings).await;
     let mut stranger = app.browser();
     let mut ada = signed_in(&app, ADA).await;
 

@@ -67,6 +67,7 @@ faults! {
     PublicOrigin: origin_is_loopback;
     MasterKey: older_key_is_still_set;
     Strangers: closed_portal_offers_vaults;
+    SecondFactor: portal_is_closed_after_its_first_start;
     Level3: anybody_can_reach_level_3;
     PlaintextLdap: plaintext_is_allowed;
     SharedGateCookie: domain_shares_the_gate_cookie;
@@ -568,6 +569,16 @@ async fn closed_portal_offers_vaults(check: Check) {
 
 async fn domain_shares_the_gate_cookie(check: Check) {
     expect_advice_for(check, "POSTERN_GATE_COOKIE_DOMAINS", "example.org").await;
+}
+
+async fn portal_is_closed_after_its_first_start(check: Check) {
+    let mut postern = start_healthy(installation(&[("POSTERN_SIGN_UP", "open")]).await, check).await;
+
+    restart_with(&mut postern, "POSTERN_SIGN_UP", "closed");
+    assert!(expect(&postern, check, Advice).await.contains("require_second_factor = true"));
+
+    restart_with(&mut postern, "POSTERN_REQUIRE_SECOND_FACTOR", "false");
+    expect(&postern, check, Good).await;
 }
 
 async fn anybody_can_reach_level_3(check: Check) {

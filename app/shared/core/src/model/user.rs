@@ -28,12 +28,16 @@ pub struct Proof {
     /// Whether the ordinary timeouts have passed since, in a session that [stays signed in](Stay).
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_remembered: bool,
+    /// For a passkey in a session that stays signed in, when the [ordinary period](crate::assurance::new_proof) began
+    /// within which it counts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub period_start: Option<Timestamp>,
 }
 
 impl Proof {
     /// Creates a verification record with `is_passkey_sign_in` unset.
     pub const fn new(factor: FactorId, level: FactorLevel, at: Timestamp) -> Self {
-        Self { factor, level, at, is_passkey_sign_in: false, sign_outs: None, is_remembered: false }
+        Self { factor, level, at, is_passkey_sign_in: false, sign_outs: None, is_remembered: false, period_start: None }
     }
 
     /// Returns the level that the verification counts for now. A remembered passkey counts as a code.
@@ -120,7 +124,7 @@ impl SessionOrigin {
 pub struct Stay {
     /// When the session ends. Nothing extends this.
     pub until: Timestamp,
-    /// When an ordinary timeout last passed. Gate cookies from before then are invalid.
+    /// When an ordinary timeout last passed. Gate cookies from before then have lapsed.
     pub lapsed_at: Option<Timestamp>,
 }
 

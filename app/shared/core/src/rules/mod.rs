@@ -11,5 +11,5 @@ pub mod step_up;
 pub mod throttle;
 
 pub use features::{Availability, Features};
-pub use session_timeouts::{SESSION_LIFETIME, SessionTimeouts};
+pub use session_timeouts::{SESSION_LIFETIME, SessionTimeouts, TimedOut};
 pub use sign_up::{AllowListEntry, SignUp};

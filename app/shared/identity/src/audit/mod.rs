@@ -48,6 +48,6 @@ pub use log::AuditLog;
 pub use retention::{Limit, Usage};
 pub use sample::pending_event;
 pub use tables::{initial_key, is_audit_key, pending_range};
-pub use trial::{Trial, digest_of, take_staged, watch_staged};
+pub use trial::{Trial, TrialBarrier, digest_of, take_staged, watch_staged};
 pub use value::AuditValue;
 pub use verify::{ChainHead, Verification};

@@ -30,12 +30,11 @@ pub(super) fn section() -> Field<Features> {
     })
 }
 
-/// Declares a boolean setting that lets owners do something to their own account, such as deleting it. The default is
-/// true if sign-up is open, and false otherwise.
-pub(super) fn self_service(name: &'static str) -> Field<bool> {
+/// Declares a boolean setting whose default is `IF_OPEN` if sign-up is open, and the opposite otherwise.
+pub(super) fn by_sign_up<const IF_OPEN: bool>(name: &'static str) -> Field<bool> {
     optional(name, parse::from_str("true or false"))
         .allow_boolean()
-        .validate(|value, reader| value.or(Some(is_sign_up_open(reader))))
+        .validate(|value, reader| value.or(Some(is_sign_up_open(reader) == IF_OPEN)))
 }
 
 fn availability(name: &'static str) -> Field<Availability> {

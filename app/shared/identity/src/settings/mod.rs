@@ -69,11 +69,14 @@ crate::settings! {
         pub domains: Vec<AllowListEntry> = list("accounts.domains", parse::email_domain),
         /// Whether people may change their own email address. The default is true if sign-up is open, and false
         /// otherwise.
-        pub allow_address_change: bool = features::self_service("accounts.allow_address_change"),
+        pub allow_address_change: bool = features::by_sign_up::<true>("accounts.allow_address_change"),
         /// Whether people may delete their own account. The default is true if sign-up is open, and false otherwise.
-        pub allow_deletion: bool = features::self_service("accounts.allow_deletion"),
-        /// Whether an account must add a second factor before it can do anything else.
-        pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
+        pub allow_deletion: bool = features::by_sign_up::<true>("accounts.allow_deletion"),
+        /// Whether an account must add a second factor before it can do anything else. The store keeps the default
+        /// from the portal's first start: true, unless sign-up was open. In a demo, the default is false.
+        pub require_second_factor: bool = features::by_sign_up::<false>("require_second_factor"),
+        /// Whether `require_second_factor` is not set, so that the store's default applies.
+        pub is_second_factor_unset: bool = computed(|reader| !reader.is_set("require_second_factor")),
         /// When signed-in sessions end.
         pub session_timeouts: SessionTimeouts = session::section(),
         /// Retention period of account activity: 1d to 3650d.

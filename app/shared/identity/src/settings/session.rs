@@ -40,7 +40,7 @@ pub(super) fn section() -> Field<SessionTimeouts> {
         }
         let usual = SessionTimeouts::default();
         let stay = stay.unwrap_or(usual.stay.filter(|_| idle >= usual.idle && max_lifetime >= usual.max_lifetime));
-        Some(SessionTimeouts { idle, max_lifetime, stay })
+        Some(SessionTimeouts { idle, max_lifetime, stay, earlier: None })
     })
 }
 

@@ -320,7 +320,7 @@ async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
 
 #[tokio::test]
 async fn gate_cookie_lasts_as_long_as_configured_session() {
-    let session_timeouts = SessionTimeouts { idle: HOUR * 20, max_lifetime: HOUR * 30, stay: None };
+    let session_timeouts = SessionTimeouts { idle: HOUR * 20, max_lifetime: HOUR * 30, stay: None, earlier: None };
     let app = TestApp::with(Settings { session_timeouts, ..Settings::default() }).await;
     let gate = gate(&app);
     let ada = email_account(&app).await;

@@ -121,7 +121,7 @@ async fn start_of_a_level_and_end_of_an_account_are_announced_and_then_applied()
 
 #[tokio::test]
 async fn last_use_follows_a_long_session_daily_and_outlives_the_audit_log_and_a_new_name() {
-    let session_timeouts = SessionTimeouts { idle: DAY, max_lifetime: DAY * 7, stay: None };
+    let session_timeouts = SessionTimeouts { idle: DAY, max_lifetime: DAY * 7, stay: None, earlier: None };
     let app = with_file(TestApp::with(Settings { session_timeouts, ..Settings::default() }).await, &[]);
     add(&app, json!({})).await.done();
     let carol = member(&app, CAROL, &[]).await;
