@@ -3,6 +3,7 @@
 use postern_admin::AuditQuery;
 use postern_applications::ApplicationFields;
 use postern_core::model::Role;
+use postern_core::port::Scope;
 use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -12,7 +13,7 @@ use testkit::browser::{Browser, TestResponse};
 use testkit::visit::assert_shows;
 use testkit::{Phone, on_each_store};
 
-use super::admin_api::roles::{call, create_token, sign_in_admin, submit_with_key};
+use super::admin_api::roles::{call, create_token, sign_in_admin, sign_in_admin_with_key, submit_with_key};
 use crate::sign_in::step_up::add_key;
 
 const SECRET: &str = "GEZDGNBVGY3TQOJQMFRGGZDFMZTWQ2LK";
@@ -56,6 +57,24 @@ async fn open_tile(browser: &mut Browser) -> TestResponse {
 }
 
 on_each_store! {
+    async fn trial_of_the_form_does_not_store_the_secret(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let (mut ada, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+        let page = ada.open(NEW).await;
+
+        let step_up = ada.submit(&page, ADD, &[("name", "Registrar"), ("totp_secret", SECRET)]).await;
+
+        assert!(step_up.path == "/step-up" && step_up.text().contains("Registrar"), "{}", step_up.text());
+        let backend = &app.services().backend;
+        let mut scan = backend.store.scan(Scope::Everything, backend.now()).await.expect("a store");
+        while let Some(values) = scan.next().await.expect("a store") {
+            for value in values {
+                let secret = backend.records.decrypt_scanned::<String>(&value).expect("a store");
+                assert_ne!(secret.as_deref(), Some(SECRET), "{:?}", value.key);
+            }
+        }
+    }
+
     async fn tile_shows_the_current_code_and_the_log_names_who_looked_once_a_minute(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut grace = Owner::sign_up(&app, GRACE).await.browser;

@@ -145,7 +145,7 @@ impl<F: ServerForm> FormRoute<F> {
     }
 
     /// Before a step-up, runs the function again with a [`Trial`] in the Leptos context, from which the
-    /// [summary](Self::summary) is then made. The function must store nothing during a trial.
+    /// [summary](Self::summary) is then made. A trial [cannot write](Trial::run).
     pub const fn trial(mut self) -> Self {
         self.page().is_tried = true;
         self
@@ -350,7 +350,8 @@ impl FormOptions {
             if options.is_tried {
                 let trial = Trial::default();
                 provide_context(trial.clone());
-                let mut response = call_server_fn(self.declared_path, saved.clone()).await;
+                let mut response =
+                    Trial::run(call_server_fn(self.declared_path, saved.clone())).await.unwrap_or_default();
                 match response.extensions_mut().remove() {
                     Some(FormRefusal::Shared(Refusal::StepUp { .. })) => {}
                     // Nobody should have to verify a factor only to learn of a mistake.
