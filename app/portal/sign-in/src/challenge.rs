@@ -65,7 +65,7 @@ impl<'a> Challenge<'a> {
         let links = self.links(&others);
         let Some(form) = form else { return (unsupported(&contact), links).into_any() };
         if self.is_first_factor(current) {
-            return form;
+            return (form, links).into_any();
         }
 
         let other_device = (self.flow.page == Page::SIGN_IN && self.has_only_passkeys()).then(|| {

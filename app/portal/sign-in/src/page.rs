@@ -75,7 +75,6 @@ async fn load_first_step(visitor: &Visitor, sign_in: &SignIn, flash: FlashMessag
         remembered: remembered_address(visitor, sign_in).await?,
         can_sign_up: sign_in.is_sign_up_open(),
         has_factors: has_unsaved_factors(visitor, sign_in).await?,
-        stays: visitor.context.session.stays,
     };
     Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&visitor.site.origin(), visitor.site.now())))
 }
@@ -318,17 +317,15 @@ pub struct FirstStep {
     pub login_hint: Option<String>,
     /// Whether the visitor has set up second factors in the walkthrough, and can save them to an account.
     pub has_factors: bool,
-    /// Whether the visitor ticked "Stay signed in" before coming back to correct the address.
-    pub stays: bool,
 }
 
 impl FirstStep {
     pub fn view(self, origin: &str, now: Timestamp) -> AnyView {
-        let Self { flash, application, remembered, login_hint, can_sign_up, has_factors, stays } = &self;
+        let Self { flash, application, remembered, login_hint, can_sign_up, has_factors } = &self;
         let is_blank = flash.is_empty() && application.is_none() && remembered.is_none() && login_hint.is_none();
         let content = if is_blank {
-            prerendered(&(origin, *can_sign_up, *has_factors, *stays), |&(origin, can_sign_up, has_factors, stays)| {
-                Self { can_sign_up, has_factors, stays, ..Self::default() }.content(origin, site().now())
+            prerendered(&(origin, *can_sign_up, *has_factors), |&(origin, can_sign_up, has_factors)| {
+                Self { can_sign_up, has_factors, ..Self::default() }.content(origin, site().now())
             })
         } else {
             self.content(origin, now)
@@ -342,7 +339,7 @@ impl FirstStep {
         // name of an application.
         let sign_up = (self.can_sign_up && self.application.is_some())
             .then(|| view! { <p class="footnote">{t!("sign-in-can-sign-up")}</p> });
-        let Self { flash, remembered, login_hint, has_factors, stays, .. } = self;
+        let Self { flash, remembered, login_hint, has_factors, .. } = self;
         let field = field!(SendCode.address);
         let remembered = remembered.filter(|_| login_hint.is_none() && field.submitted().is_none());
         let forget = remembered.is_some().then(not_you);
@@ -357,7 +354,7 @@ impl FirstStep {
         };
         let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
         let save = has_factors.then(save_first);
-        let checked = field!(VerifyPasskey.stay).is_checked("yes", stays);
+        let checked = field!(VerifyPasskey.stay).is_checked("yes", false);
 
         view! {
             {heading}

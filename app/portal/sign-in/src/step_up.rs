@@ -102,7 +102,20 @@ async fn load_challenge(
     let mut choices = sign_in.step_up_choices(&visitor.context, state, kinds == [email_code::KIND]).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
 
-    Ok(Challenge::new(visitor, FLOW, &choices, flash).view())
+    // If a touch alone would not count, the email code comes before the passkey: at once if no passkey is known to ask
+    // for a PIN, and otherwise after a touch without one.
+    let wanted = Challenge::new(visitor, FLOW, &choices, flash).wanted_kind();
+    let mut explanation = None;
+    if let Some(at) = choices.iter().position(|choice| choice.kind == passkey::KIND)
+        && assurance::needs_pin_or_email_code(state.user(), state.session.handle)
+        && (wanted.as_deref() == Some(email_code::KIND.as_str()) || !state.enrolled().any(assurance::verifies_user))
+    {
+        choices.splice(at..at, sign_in.step_up_choices(&visitor.context, state, true).await?);
+        let is_shown = wanted.is_none_or(|kind| kind == email_code::KIND.as_str());
+        explanation = is_shown.then(|| view! { <p class="panel">{t!("step-up-needs-pin")}</p> });
+    }
+
+    Ok((explanation, Challenge::new(visitor, FLOW, &choices, flash).view()).into_any())
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/{kind}", protocol = HtmlForm<ChallengeTarget>)]
@@ -127,17 +140,25 @@ pub async fn answer_step_up(
     kind: &FactorKind,
     answer: UiResult<FactorAnswer>,
 ) -> UiResult {
+    let precedes_passkey = *kind == email_code::KIND
+        && me.state.has_second_factor()
+        && assurance::needs_pin_or_email_code(me.state.user(), me.state.session.handle)
+        && PendingStepUp::load(me).await?.is_none_or(|pending| !pending.accepted_kinds.contains(kind));
     let result = match answer {
         Ok(answer) => sign_in.step_up(&me.account, &answer).await.map_err(UiError::from),
         Err(error) => Err(error),
     };
 
     match result {
+        Ok(_) if precedes_passkey => Ok(Reply::redirect(PAGE)),
         Ok(passed) => {
             // The step-up has issued a new session cookie, and an error response would not deliver that cookie to the
             // browser. So if the interrupted action cannot be resumed, log the error and carry on without the action.
             let reply = metrics::best_effort("intent", resume(me, &sign_in.identity.sessions, passed.factor).await);
             Ok(reply.unwrap_or_else(continue_without_form))
+        }
+        Err(UiError::Refused(FormRefusal::Shared(Refusal::StepUp { with }))) if with == [email_code::KIND] => {
+            Ok(Reply::redirect(PAGE).with(FACTOR_PARAM, email_code::KIND.as_str()))
         }
         Err(UiError::Refused(FormRefusal::Shared(refusal))) => {
             // If no email code is pending, another tab may have completed the step-up. A user who was signing in to an
@@ -196,7 +217,7 @@ fn continue_without_form() -> Reply {
     match return_application() {
         Some(application) => Reply::redirect(application.page),
         None if PendingStepUp::is_expected() => Reply::done(Outcome::FormExpired, Page::ACCOUNT),
-        None => Reply::done(Outcome::SteppedUp, Page::ACCOUNT),
+        None => Reply::done(Outcome::SteppedUp, next_page()),
     }
 }
 

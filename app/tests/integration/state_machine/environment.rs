@@ -145,6 +145,33 @@ impl Model {
         Some(())
     }
 
+    async fn steal_laptop_and_keys(&mut self, index: Index) -> Option<()> {
+        self.choose(index, |it| it.status == Status::Usable && matches!(it.device, Device::Key(_)))?;
+        self.sign_in(Actor::Owner, &self.address.clone(), true, Some(index)).await?;
+        self.next_step().await;
+        self.change(Actor::Owner, Action::StepUp, index).await;
+        self.app.advance(HOUR * *index.get(&[1, 13, 20 * 24]));
+        self.steal_cookies();
+
+        let thief = self.browsers[1].clone();
+        for at in 0..self.credentials.len() {
+            let Device::Key(key) = &mut self.credentials[at].device else { continue };
+            key.verifies_user = false;
+            let touch = self.answer(at, &thief).await;
+            let Device::Key(key) = &mut self.credentials[at].device else { continue };
+            key.verifies_user = true;
+
+            let passed = accepted(self.app.portal.sign_in.step_up(&thief.context, &touch?).await);
+            assert!(passed.is_none(), "a touch without the PIN counted in a remembered session");
+        }
+
+        self.check_remembered(&thief).await;
+        for action in [Action::AddKey, Action::CreateAdminToken, Action::CreateAppPassword, Action::ChangeAddress] {
+            assert!(self.change(Actor::Attacker, action, index).await.is_none(), "the thief could {action:?}");
+        }
+        Some(())
+    }
+
     async fn check_remembered(&self, thief: &Visitor) {
         assert!(thief.level().await <= 2, "a remembered cookie has level 3");
         assert!(PAYROLL.authorize(thief).await.is_none(), "a remembered cookie opened an application of level 3");
@@ -179,6 +206,7 @@ impl Model {
             Event::StealRememberedCookie if self.threat == Threat::StaleCookie => {
                 Box::pin(self.steal_remembered_cookie(index)).await?;
             }
+            Event::StealLaptopAndKeys => Box::pin(self.steal_laptop_and_keys(index)).await?,
             Event::ThiefPostsDuringStepUp if self.threat == Threat::StaleCookie => {
                 self.grant_role(index).await?;
                 self.steal_cookies();

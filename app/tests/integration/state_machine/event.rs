@@ -68,6 +68,9 @@ pub enum Event {
     StealCookie,
     /// The owner stays signed in, and the thief copies her cookie on a later day.
     StealRememberedCookie,
+    /// The owner stays signed in. On a later day, a thief has her laptop and her security keys, but neither their PIN
+    /// nor her mailbox.
+    StealLaptopAndKeys,
     /// The owner makes one passkey a console passkey, and uses it to confirm a second. The first confirmation is then
     /// reported with "This wasn't me".
     ConfirmationIsReported,
@@ -222,6 +225,7 @@ impl Threat {
             Self::StaleCookie => &[
                 Event::StealCookie,
                 Event::StealRememberedCookie,
+                Event::StealLaptopAndKeys,
                 Event::ThiefPostsDuringStepUp,
                 Event::Act(Actor::Attacker, Action::SignOut),
             ],

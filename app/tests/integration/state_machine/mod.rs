@@ -129,6 +129,16 @@ async fn security_guarantees_hold_when_an_administrator_leaves_and_returns() {
 }
 
 #[tokio::test]
+async fn thief_with_an_administrators_laptop_and_key_gains_nothing_without_the_pin() {
+    let index = any::<Index>().new_tree(&mut TestRunner::deterministic()).expect("an index").current();
+    let events = [Event::AdminGrantsRole, Event::StealLaptopAndKeys];
+
+    let successes = Box::pin(run(Threat::StaleCookie, &[Action::AddKey], 0, &events.map(|event| (event, index)))).await;
+
+    assert_eq!(successes, events);
+}
+
+#[tokio::test]
 async fn tokens_stay_revoked_when_an_account_returns_to_its_group() {
     assert_all_succeed(Action::AddTotp, 0, &[Event::AdminChangesGroup; 2]).await;
 }

@@ -2,13 +2,18 @@
 
 use std::time::Duration;
 
-use postern_core::factor::totp as kind;
+use postern_core::engine::Result;
+use postern_core::factor::{email_code, passkey, totp as kind};
 use postern_core::model::{Refusal, Role};
 use postern_core::rules::SessionTimeouts;
+use postern_identity::Passed;
+use postern_identity::factor_method::FactorAnswer;
 use postern_identity::settings::Settings;
+use postern_testing::Authenticator;
+use serde_json::json;
 
 use crate::harness::accounts::{HOUR, MINUTE, email_account, recovery, with_key, with_recovery_codes, with_totp};
-use crate::harness::{ADA, ResultExt, TestApp, sign_in_admin};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, sign_in_admin};
 
 const DAY: Duration = Duration::from_hours(24);
 
@@ -115,4 +120,64 @@ async fn owner_is_told_that_a_browser_stays_after_a_sign_in_with_a_recovery_code
     let emails = app.notifications_sent_by(thief.sign_in_with(ADA, &code)).await;
 
     assert!(emails.iter().any(|email| email.text.expose().contains("stays signed in until")));
+}
+
+async fn touch(browser: &Visitor, key: &mut Authenticator) -> Result<Passed> {
+    let mut touched = Authenticator { verifies_user: false, ..key.clone() };
+    let passkeys = &browser.app.portal.passkeys;
+    let options = json!(passkeys.begin_authentication(&browser.context).await.done());
+    let answer = FactorAnswer::new(passkey::KIND, touched.get(&options, ORIGIN, |_| {}).to_string());
+    key.count = touched.count;
+    browser.app.portal.sign_in.step_up(&browser.context, &answer).await
+}
+
+#[tokio::test]
+async fn touches_without_a_pin_do_not_prolong_the_period_that_the_pin_began() {
+    let app = TestApp::open().await;
+    let (_, mut key) = with_key(&app).await;
+    let ada = app.visitor().await.staying().sign_in_with_passkey(&mut key).await;
+
+    for _ in 1..24 {
+        app.advance(HOUR / 2);
+        touch(&ada, &mut key).await.done();
+    }
+    app.advance(HOUR / 2);
+
+    assert_eq!(ada.level().await, 2);
+    assert_eq!(touch(&ada, &mut key).await.refusal(), Refusal::StepUp { with: vec![email_code::KIND] });
+}
+
+#[tokio::test]
+async fn neither_a_code_nor_the_thiefs_own_passkey_makes_a_touch_count() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let phone = ada.enrol_totp().await;
+    let thief = app.visitor().await.staying().sign_in_with_passkey(&mut key).await;
+    app.advance(DAY);
+
+    thief.submit_current_totp(&phone).await.done();
+    let mut own_key = Authenticator::new(2);
+    thief.register(&mut own_key).await;
+    thief.step_up_with(&mut own_key).await;
+
+    assert_eq!(touch(&thief, &mut key).await.refusal(), Refusal::StepUp { with: vec![email_code::KIND] });
+    assert_eq!(thief.level().await, 2);
+}
+
+#[tokio::test]
+async fn pin_that_a_thief_sets_on_a_key_without_one_does_not_count() {
+    let app = TestApp::open().await;
+    let mut key = Authenticator { verifies_user: false, ..Authenticator::new(1) };
+    email_account(&app).await.register(&mut key).await;
+    app.advance(MINUTE);
+    let pending = app.visitor().await.staying().begin_sign_in(ADA).await;
+    let thief = pending.with_session(pending.submit_factor(&pending.key_assertion(&mut key).await).await.done());
+    app.advance(DAY);
+
+    key.verifies_user = true;
+    let options = json!(app.portal.passkeys.begin_authentication(&thief.context).await.done());
+    let answer = FactorAnswer::new(passkey::KIND, key.get(&options, ORIGIN, |_| {}).to_string());
+
+    let refusal = app.portal.sign_in.step_up(&thief.context, &answer).await.refusal();
+    assert_eq!(refusal, Refusal::StepUp { with: vec![email_code::KIND] });
 }

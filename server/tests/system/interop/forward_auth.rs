@@ -495,16 +495,19 @@ async fn browser_that_stays_signed_in_passes_nginx_for_30_days_without_a_prompt(
         let (app, _rules) = portal_on(backend).await;
         let proxy = Proxy::nginx(DEBIAN_NGINX.as_ref(), app.address, application().await).await;
         let mut browser = Owner::sign_up(&app, ADA).await.sign_in_and_stay(&app, ADA).await;
-        let mut cookie = "Cookie: a=1".to_owned();
+        let mut first_cookie = None;
 
         for day in 1..=31 {
-            let (location, nonce) = proxy.send("GET /x", &[ACCEPT_HTML, &cookie], "").await.redirect_and_cookie();
+            let (location, nonce) = proxy.send("GET /x", &[ACCEPT_HTML], "").await.redirect_and_cookie();
             let page = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
             assert_eq!(page.has_form("/forms/sign-in/send"), day == 31, "day {day}");
             if day < 31 {
-                cookie = format!("Cookie: {}", proxy.redeem_code(&page, &nonce).await.redirect_and_cookie().1);
+                let cookie = format!("Cookie: {}", proxy.redeem_code(&page, &nonce).await.redirect_and_cookie().1);
                 assert_eq!(proxy.send("GET /x", &[&cookie], "").await.header("remote-level"), ["2"]);
+                first_cookie.get_or_insert(cookie);
             }
+            let open_tab = proxy.send("GET /x", &[first_cookie.as_ref().expect("a cookie")], "").await;
+            assert_eq!(open_tab.status, if day < 31 { 200 } else { 401 }, "day {day}");
             app.advance(24 * 3_600);
         }
     }

@@ -129,7 +129,13 @@ impl ForwardAuth {
         // Use at most the level that the session had when the cookie was issued, so that a stolen gate cookie gains
         // nothing from a later step-up.
         let level = state.level.min(claims.level);
-        let principal = self.admit(&catalog, request, &requirements, &state, level, claims.issued_at).await?;
+        // A cookie that has lapsed keeps an open tab working, but is as weak as a remembered session.
+        let (level, until) = if state.has_lapsed(claims.issued_at) {
+            (level.limited_to(FactorLevel::Code), Timestamp::from_secs(0))
+        } else {
+            (level, claims.issued_at)
+        };
+        let principal = self.admit(&catalog, request, &requirements, &state, level, until).await?;
         let at_host = catalog.application_at(request.target.host());
         let application = &audited_application(at_host, request.target);
         let handle = state.session.handle;
@@ -176,10 +182,15 @@ impl ForwardAuth {
         Box::pin(self.monitor.record_refusal(&application.id, refusal, request.network)).await;
     }
 
-    /// Chooses which gate cookie to use: the host's own cookie, or the cookie that is shared across `domain`.
-    fn choose_cookie(&self, domain: Option<&str>, request: ProxiedRequest<'_>) -> Result<CookieClaims, CookieState> {
+    /// Chooses which gate cookie to use: the host's own cookie, or the cookie that is shared across `domain`. Also
+    /// returns whether it is the shared one.
+    fn choose_cookie(
+        &self,
+        domain: Option<&str>,
+        request: ProxiedRequest<'_>,
+    ) -> Result<(CookieClaims, bool), CookieState> {
         let own = self.tokens.read_cookie(Scope::Host(request.target.host()), request.host_cookies);
-        let Some(domain) = domain else { return own };
+        let Some(domain) = domain else { return Ok((own?, false)) };
 
         // Limit a shared cookie to level 2. Every host in the domain receives it and could copy it, so it is not
         // phishing-resistant.
@@ -192,9 +203,9 @@ impl ForwardAuth {
             shared.issued_at < own.issued_at && own.issued_at <= self.identity.now() + CLOCK_SKEW
         };
         match (own, shared) {
-            (Ok(own), Ok(shared)) if is_newer(&own, &shared) => Ok(own),
-            (Ok(own), Err(_)) => Ok(own),
-            (_, shared) => shared,
+            (Ok(own), Ok(shared)) if is_newer(&own, &shared) => Ok((own, false)),
+            (Ok(own), Err(_)) => Ok((own, false)),
+            (_, shared) => Ok((shared?, true)),
         }
     }
 
@@ -203,11 +214,12 @@ impl ForwardAuth {
         domain: Option<&str>,
         request: ProxiedRequest<'_>,
     ) -> Result<(CookieClaims, SessionState)> {
-        let claims = self.choose_cookie(domain, request).map_err(ForwardAuthRefusal::SignIn)?;
+        let (claims, is_shared) = self.choose_cookie(domain, request).map_err(ForwardAuthRefusal::SignIn)?;
         let session_ended = ForwardAuthRefusal::SignIn(CookieState::Invalid);
         let context = claims.context(request.network);
         let admitted = self.identity.sessions.touch_as_of(&context, claims.generation, claims.issued_at).await;
-        let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
+        let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?;
+        let state = state.filter(|state| !(is_shared && state.has_lapsed(claims.issued_at))).ok_or(session_ended)?;
         Ok((claims, state))
     }
 

@@ -38,17 +38,15 @@ impl Tokens {
 
     pub fn issue_cookie(&self, scope: Scope<'_>, state: &SessionState) -> Result<GateCookie, InternalError> {
         let Session { handle, user, started_at, expires_at, stays, .. } = state.session;
-        // Only the session cookie stays signed in. It fetches the next gate cookie without a prompt.
-        let expires_at = expires_at.min(state.now + state.timeouts.max_lifetime);
+        let (domain, expires_at) = match scope {
+            Scope::Host(_) => (None, expires_at),
+            // Every host of the domain could copy this cookie, so it does not stay signed in.
+            Scope::Domain(domain) => (Some(domain.to_owned()), expires_at.min(state.now + state.timeouts.max_lifetime)),
+        };
         let generation = state.user().generation(handle);
         let claims =
             CookieClaims { user, handle, started_at, expires_at, level: state.level, issued_at: state.now, generation };
         let value = self.backend.records.seal_text(&tables::cookie(scope), &claims)?;
-
-        let domain = match scope {
-            Scope::Host(_) => None,
-            Scope::Domain(domain) => Some(domain.to_owned()),
-        };
         Ok(GateCookie { value, domain, max_age_secs: stays.then(|| state.now.secs_until(expires_at)) })
     }
 

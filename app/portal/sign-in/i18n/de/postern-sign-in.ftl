@@ -375,6 +375,7 @@ step-up-not-approved = „{ $name }“ wartet auf die Freigabe.
     .text = Mit diesem Passkey können Sie sich anmelden, für diesen Schritt muss er aber freigegeben sein. Lassen Sie ihn freigeben oder verwenden Sie einen anderen.
     .link = So wird er freigegeben
 step-up-needs-mailbox = Sie müssen außerdem einen Code eingeben, den wir Ihnen per E-Mail senden. So wissen wir, dass die Adresse noch Ihnen gehört.
+step-up-needs-pin = Dieser Browser ist angemeldet geblieben. Deshalb genügt ein Passkey ohne PIN oder Fingerabdruck nicht. Geben Sie einen Code ein, den wir Ihnen per E-Mail senden, und verwenden Sie dann Ihren Passkey.
 step-up-needs-stronger = Um fortzufahren, brauchen Sie eine stärkere Methode als die zuletzt verwendete.
 step-up-needs-each = Für eine solche Änderung brauchen Sie jedes Mal Ihren Passkey, auch wenn Sie ihn gerade erst verwendet haben.
 step-up-has-changed = Seit Sie diese Seite gesehen haben, hat sich etwas geändert. Deshalb wurde nichts gespeichert.

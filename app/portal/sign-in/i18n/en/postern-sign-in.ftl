@@ -375,6 +375,7 @@ step-up-not-approved = “{ $name }” is waiting for approval.
     .text = You can sign in with this passkey, but this step needs one that has been approved. Get it approved, or use another passkey.
     .link = See how to get it approved
 step-up-needs-mailbox = You also need to enter a code that we email you, so that we know the address is still yours.
+step-up-needs-pin = This browser has stayed signed in, so a passkey without a PIN or fingerprint is not enough. Enter a code that we email you, and then use your passkey.
 step-up-needs-stronger = To continue, you need a stronger method than the one you last used.
 step-up-needs-each = A change like this needs your passkey every time, even if you have just used it.
 step-up-has-changed = Something has changed since you saw this page, so nothing was saved.

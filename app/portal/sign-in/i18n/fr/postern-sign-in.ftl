@@ -375,6 +375,7 @@ step-up-not-approved = La clé « { $name } » est en attente d’approbation.
     .text = Cette clé d’accès permet de vous connecter, mais cette étape exige qu’elle soit approuvée. Faites-la approuver ou utilisez-en une autre.
     .link = Voir comment la faire approuver
 step-up-needs-mailbox = Un code par e-mail est aussi nécessaire, pour vérifier que votre adresse est toujours la vôtre.
+step-up-needs-pin = Ce navigateur est resté connecté, donc une clé d’accès sans code PIN ni empreinte digitale ne suffit pas. Saisissez le code que nous vous envoyons par e-mail, puis utilisez votre clé d’accès.
 step-up-needs-stronger = Pour continuer, il vous faut une méthode plus sûre que la dernière utilisée.
 step-up-needs-each = Une telle modification demande votre clé d’accès à chaque fois, même si vous venez de l’utiliser.
 step-up-has-changed = Quelque chose a changé depuis que vous avez vu cette page, et rien n’a donc été enregistré.

@@ -11,11 +11,13 @@
 //! it. So when a factor is suspended, or an administrator removes it, a weaker factor never becomes sufficient.
 
 mod roles;
+mod staying;
 
 pub use roles::{
     can_become_console_passkey, console_passkeys, is_console_passkey, make_console_passkey, role_proof,
     valid_admin_tokens,
 };
+pub use staying::{check_not_remembered, needs_pin_or_email_code, new_proof, verifies_user};
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, passkey, recovery_codes};
 use crate::model::{

@@ -138,7 +138,8 @@ impl SessionService {
     /// cookie.
     ///
     /// A session's *generation* is a counter that increases whenever the session gains privileges. Pass the generation
-    /// that the session had when the credential was issued, and the time of issue.
+    /// that the session had when the credential was issued, and the time of issue. A credential that has
+    /// [lapsed](SessionState::has_lapsed) does not renew the session.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended, or has revoked the credential.
@@ -153,19 +154,19 @@ impl SessionService {
         }
         let now = self.backend.now();
         let (mut user, revision) = self.load_user(context, now).await?.ok_or(Refusal::NoSession)?;
-        let is_revoked =
-            |origin: &SessionOrigin| generation < origin.first_generation || origin.lapsed_at() > Some(issued_at);
-        if user.session_origin(context.session.handle).is_some_and(is_revoked) {
+        let timeouts = self.backend.settings.session_timeouts;
+        if user.session_origin(context.session.handle).is_some_and(|origin| generation < origin.first_generation) {
             return Err(Refusal::NoSession.into());
         }
 
         if let Some(origin) = user.session_origin_mut(context.session.handle)
             && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
+            && !timeouts.has_lapsed(origin, issued_at, now)
         {
             // Renew the session's own record first, and only then update the time of last use in the account. In the
             // other order, a failure could leave the account listing a session whose record has already expired.
             if let Some(id) = origin.id.filter(|_| origin.stay.is_none()) {
-                let expires_at = self.backend.settings.session_timeouts.expiry(&context.session, now);
+                let expires_at = timeouts.expiry(&context.session, now);
                 let renewed = self.backend.session_records.renew(id, expires_at).await;
                 self.backend.check_last_use_write(renewed.map_err(InternalError::from))?;
             }

@@ -151,6 +151,20 @@ impl SessionState {
         self.user.ends_at().map_or(expiry, |end_date| end_date.min(expiry))
     }
 
+    /// Checks that the session is [not merely remembered](assurance::check_not_remembered).
+    ///
+    /// # Errors
+    /// [`Refusal::StepUp`] if it is.
+    pub fn check_not_remembered(&self) -> Result<(), Refusal> {
+        assurance::check_not_remembered(&self.user, self.session.handle)
+    }
+
+    /// Returns whether a credential that the session issued at `issued_at` has outlived its ordinary period.
+    pub fn has_lapsed(&self, issued_at: Timestamp) -> bool {
+        let origin = self.user.session_origin(self.session.handle);
+        origin.is_some_and(|origin| self.timeouts.has_lapsed(origin, issued_at, self.now))
+    }
+
     /// Returns the device handle of a signed-in session's browser, or `None` for a visitor.
     pub fn device(&self) -> Option<DeviceHandle> {
         self.user.session_origin(self.session.handle).map(|origin| origin.device)

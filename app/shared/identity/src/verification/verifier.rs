@@ -304,8 +304,8 @@ impl VerificationContext for UserVerification<'_> {
             None => false,
         };
 
-        let proof = Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..Proof::new(*id, level, now) };
-        user.record_proof(handle, proof);
+        let proof = assurance::new_proof(user, handle, user.factor(*id).ok_or(Refusal::NotEnrolled)?, level, now)?;
+        user.record_proof(handle, Proof { is_passkey_sign_in: self.request.is_by_passkey(), ..proof });
         assurance::record_user_verification(user, *id, handle)?;
         user.save_token_state(*id);
 

@@ -3,4 +3,4 @@
 pub mod forward_auth;
 pub mod oidc;
 mod radius;
-mod staying;
+pub mod staying;
