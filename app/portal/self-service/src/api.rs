@@ -103,7 +103,7 @@ async fn show(State(sessions): State<Arc<SessionService>>, request: Parts) -> Ap
         ErrorResponses<(SessionRoute, StateChange)>,
     ),
 )]
-async fn end(ActiveSession { context, control, .. }: ActiveSession) -> ApiResult<StatusCode> {
+async fn end(EvenIfRemembered(ActiveSession { context, control, .. }): EvenIfRemembered) -> ApiResult<StatusCode> {
     control.end(&context).await?;
     Ok(StatusCode::NO_CONTENT)
 }

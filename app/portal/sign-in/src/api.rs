@@ -36,7 +36,7 @@ async fn key_options(
 
 async fn identification_options(
     State(keys): State<PasskeyService>,
-    ActiveSession { context, .. }: ActiveSession,
+    EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
 ) -> ApiResult<impl IntoResponse> {
     Ok(Json(keys.begin_identification(&context).await?))
 }
@@ -66,7 +66,8 @@ fn already_signed_in() -> Problem {
     ),
 )]
 async fn begin(State(keys): State<PasskeyService>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let ActiveSession { context, control, .. } = ActiveSession::extract(&request, StartSession::OrTransient).await?;
+    let ActiveSession { context, control, .. } =
+        ActiveSession::extract_even_if_remembered(&request, StartSession::OrTransient).await?;
     if context.is_signed_in() {
         return Err(already_signed_in());
     }
@@ -101,7 +102,7 @@ async fn finish(
 ) -> ApiResult<impl IntoResponse> {
     let cookie = body.as_ref().ok().and_then(|Json(assertion)| keys.ceremony_cookie(&request.headers, assertion));
     let start = if cookie.is_some() { StartSession::OrTransient } else { StartSession::Never };
-    let ActiveSession { context, control, .. } = ActiveSession::extract(&request, start).await?;
+    let ActiveSession { context, control, .. } = ActiveSession::extract_even_if_remembered(&request, start).await?;
     let Json(assertion) = body?;
     if context.is_signed_in() {
         return Err(already_signed_in());

@@ -262,10 +262,11 @@ pub fn verification_routes<F: ServerForm<State = ChallengeTarget>>(
     page: Page,
 ) -> Router<SignIn> {
     let routes = factors.iter().filter(|factor| factor.level() >= min_level).map(|factor| {
-        let mut forms = Router::new().merge(form::<F>(page).session(start).at(factor.kind()));
+        let mut forms = Router::new().merge(form::<F>(page).session(start).allow_remembered().at(factor.kind()));
         if factor.sender().is_some() {
             let scope = action::<F>(factor.kind());
-            forms = forms.merge(form::<SendChallenge>(page).session(start).at(scope.trim_start_matches("/forms/")));
+            let send = form::<SendChallenge>(page).session(start).allow_remembered();
+            forms = forms.merge(send.at(scope.trim_start_matches("/forms/")));
         }
         forms.with_state(ChallengeTarget { sign_in: sign_in.clone(), kind: factor.kind(), page })
     });

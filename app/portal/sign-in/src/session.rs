@@ -19,7 +19,7 @@ pub fn routes() -> Router<SignIn> {
         .route(paths::SESSION_ENDED.path(), get(async || ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")))
         .merge(form::<SignOut>(Page::SIGN_OUT).session(StartSession::OrTransient))
         .merge(sessionless_form::<BeginSession>())
-        .merge(form::<EndSession>(paths::SESSION_ENDED))
+        .merge(form::<EndSession>(paths::SESSION_ENDED).allow_remembered())
 }
 
 /// Asks for confirmation before signing out, because otherwise any site could sign the user out with a link.

@@ -32,8 +32,8 @@ pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(
 pub fn routes(sign_in: &SignIn, factors: &FactorCatalog) -> Router<SignIn> {
     verification_routes::<VerifyFactor>(sign_in, factors, FactorLevel::Mail, StartSession::Never, PAGE)
         .route(PAGE.path(), get(load_page).layer(map_response(keep_opener)))
-        .merge(form::<SwitchFactor>(PAGE))
-        .merge(form::<Cancel>(PAGE))
+        .merge(form::<SwitchFactor>(PAGE).allow_remembered())
+        .merge(form::<Cancel>(PAGE).allow_remembered())
 }
 
 async fn load_page(me: SignedIn, State(sign_in): State<SignIn>) -> UiResult {

@@ -13,7 +13,7 @@ use crate::steps::StartDemo;
 const SCRIPTS: &[&str] = &["countdown.js"];
 
 pub fn front_routes(walkthrough_is_home: bool) -> Router<IdentityServices> {
-    let routes = Router::new().merge(form::<StartOver>(Page::OVERVIEW));
+    let routes = Router::new().merge(form::<StartOver>(Page::OVERVIEW).allow_remembered());
     if walkthrough_is_home {
         routes.route(
             Page::OVERVIEW.path(),

@@ -14,6 +14,7 @@ mod pages;
 mod paths;
 mod public_routes;
 mod reference;
+mod remembered;
 mod session_api;
 mod sessions;
 mod submissions;

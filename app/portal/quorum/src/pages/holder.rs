@@ -38,9 +38,9 @@ pub struct Holder {
     /// The custodian's verified email address, which the other custodians will see. `None` if they are not signed in or
     /// have not verified it.
     pub address: Option<EmailAddress>,
-    /// The URL of the sign-in page, from which the custodian returns to this page. `None` if they are already signed
-    /// in.
-    pub sign_in_url: Option<String>,
+    /// The label and the URL of the link to the sign-in page, or to a step-up if the session is only remembered. The
+    /// custodian then returns to this page. `None` if they need neither.
+    pub sign_in: Option<(String, String)>,
     /// The information that the page needs to offer the custodian's vault. `None` if vaults are turned off in this
     /// portal.
     pub vault: Option<VaultAccess>,
@@ -56,7 +56,7 @@ impl VaultAccess {
     /// Finds out whether the person viewing this page has a passkey that unlocks a vault. Returns `None` if vaults are
     /// turned off in this portal.
     pub async fn load() -> UiResult<Option<Self>> {
-        Ok(Self::of(extract::<Creator>().await?.signed_in().await?.as_deref()))
+        Ok(Self::of(extract::<Creator>().await?.even_if_remembered().await?.as_deref()))
     }
 
     fn of(account: Option<&SessionState>) -> Option<Self> {
@@ -78,14 +78,18 @@ impl Holder {
     }
 
     async fn load(after_sign_in: Destination) -> UiResult<Self> {
-        let state = extract::<Creator>().await?.signed_in().await?;
+        let state = extract::<Creator>().await?.even_if_remembered().await?;
         let vault = VaultAccess::of(state.as_deref());
 
-        if let Some(state) = state {
-            return Ok(Self { address: Participant::new(&state)?.address, sign_in_url: None, vault });
-        }
-        let url = ReturnAddress::new(&site(), after_sign_in)?.append_to(Page::SIGN_IN.path());
-        Ok(Self { address: None, sign_in_url: Some(url), vault })
+        let (label, page) = match state {
+            Some(state) if state.check_not_remembered().is_ok() => {
+                return Ok(Self { address: Participant::new(&state)?.address, sign_in: None, vault });
+            }
+            Some(_) => (t!("quorum-sign-in", "step-up"), Page::STEP_UP),
+            None => (t!("quorum-sign-in"), Page::SIGN_IN),
+        };
+        let url = ReturnAddress::new(&site(), after_sign_in)?.append_to(page.path());
+        Ok(Self { address: None, sign_in: Some((label, url)), vault })
     }
 }
 

@@ -6,11 +6,12 @@ use std::time::Duration;
 use itertools::Itertools as _;
 use postern_core::engine::none_if_refused;
 use postern_core::model::QuorumId;
+use postern_web::session::Creator;
 use postern_web::ui::page_cookie::page_cookie;
 use postern_web::ui::prelude::*;
 
 use super::components::{TaskLink, account_name};
-use super::form::signed_in_participant;
+use crate::participant::Participant;
 use crate::paths;
 use crate::records::Redeal;
 use crate::service::{Progress, Quorum};
@@ -33,7 +34,8 @@ pub fn remember(id: QuorumId, reply: Reply) -> Reply {
 }
 
 pub async fn load(quorum: &Quorum) -> UiResult<Vec<(QuorumId, Progress)>> {
-    let address = signed_in_participant().await?.and_then(|account| account.address);
+    let state = extract::<Creator>().await?.even_if_remembered().await?;
+    let address = state.as_deref().map(Participant::new).transpose()?.and_then(|account| account.address);
     let mut requests = Vec::new();
     for id in remembered().into_iter().unique() {
         let Some(progress) = none_if_refused(quorum.progress(&id).await)? else { continue };

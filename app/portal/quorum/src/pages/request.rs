@@ -177,8 +177,8 @@ fn WhoIsAsking(holder: Holder) -> impl IntoView {
         return view! { <p class="panel"><span>{embed(&t!("quorum-shown-as", address = SLOT), address)}</span></p> }
             .into_any();
     }
-    let sign_in = holder.sign_in_url.map(|href| {
-        let link = view! { <a href=href>{t!("quorum-sign-in-to-ask", "link")}</a> };
+    let sign_in = holder.sign_in.map(|(label, href)| {
+        let link = view! { <a href=href>{label}</a> };
         (" ", embed(&t!("quorum-sign-in-to-ask", link = SLOT), link))
     });
     view! { <p class="unverified"><strong>{t!("quorum-anonymous-request")}</strong>{sign_in}</p> }.into_any()

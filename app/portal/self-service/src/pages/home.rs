@@ -16,7 +16,9 @@ use crate::suggestion::Suggestion;
 const PAGE: Page = Page::ACCOUNT;
 
 pub fn routes() -> Router<AccountPages> {
-    PAGE.router(load_page).route_layer(map_response(keep_opener)).merge(form::<DismissSuggestion>(PAGE))
+    PAGE.router(load_page)
+        .route_layer(map_response(keep_opener))
+        .merge(form::<DismissSuggestion>(PAGE).allow_remembered())
 }
 
 /// An optional Leptos context that replaces the suggestion at the top of the page with another view. The demo uses it

@@ -34,6 +34,7 @@ pub mod prelude {
     pub use utoipa::{IntoParams, ToSchema};
 
     pub use super::refusals::*;
+    pub use super::session::EvenIfRemembered;
     pub use super::{ApiRouter, Json, Problem, Tag, TagGroup, ToProblem, problem_kind};
     pub use crate::routes;
     pub use crate::session::{ActiveSession, Creator};

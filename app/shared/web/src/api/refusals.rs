@@ -73,6 +73,8 @@ refusal_sets! {
     /// The errors of routes that change or remove a factor. The user may first have to verify a factor again (a
     /// step-up).
     FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED, TOO_MANY_REQUESTS;
+    /// The errors of routes that a remembered session may not call, or not with a touch alone.
+    RememberedSession: STEP_UP;
     /// The errors of routes that rename a factor.
     FactorRename: FIXED_NAME;
     /// The errors of routes that need an existing factor.

@@ -14,6 +14,17 @@ impl<S: Sync> FromRequestParts<S> for ActiveSession {
     }
 }
 
+/// Like [`ActiveSession`], for a route that a remembered session may call, such as a step-up or a sign-out.
+pub struct EvenIfRemembered(pub ActiveSession);
+
+impl<S: Sync> FromRequestParts<S> for EvenIfRemembered {
+    type Rejection = Problem;
+
+    async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Problem> {
+        Ok(Self(ActiveSession::extract_even_if_remembered(request, StartSession::Never).await?))
+    }
+}
+
 impl ToProblem for NoSession {
     fn to_problem(&self) -> Problem {
         match self {

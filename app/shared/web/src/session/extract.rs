@@ -104,9 +104,25 @@ impl ActiveSession {
     /// Resumes or starts the session of a request. If the session is signed in, the rest of the request uses the
     /// account's language.
     ///
+    /// A remembered session may only read. Every extractor that hands out a session comes through here, so a route
+    /// that changes something is guarded unless it [opts out](Self::extract_even_if_remembered).
+    ///
+    /// # Errors
+    /// Fails if there is no valid session and `start` does not allow starting one. Asks for a step-up if the session is
+    /// remembered and the request has an unsafe method, such as `POST`.
+    pub async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
+        let session = Self::extract_even_if_remembered(request, start).await?;
+        if let Some(state) = session.state.as_ref().filter(|_| !request.method.is_safe()) {
+            state.check_not_remembered().map_err(|step_up| NoSession::Failed(step_up.into()))?;
+        }
+        Ok(session)
+    }
+
+    /// Like [`Self::extract`], for a request that a remembered session may make, such as a step-up or a sign-out.
+    ///
     /// # Errors
     /// Fails if there is no valid session and `start` does not allow starting one.
-    pub async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
+    pub async fn extract_even_if_remembered(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
         let control = SessionControl::extract(request).await?;
         let may_start = || match start {
             StartSession::Never => false,
@@ -129,12 +145,15 @@ impl ActiveSession {
         Ok(Self { context: begun.map_err(NoSession::Failed)?, control, state: None })
     }
 
-    /// Resumes the session of a request if it belongs to an account. Never starts one.
-    pub(crate) async fn signed_in(request: &Parts) -> Result<Option<Self>, UseCaseError> {
-        match Self::extract(request, StartSession::Never).await {
-            Ok(session) => Ok(session.state.is_some().then_some(session)),
-            Err(NoSession::Missing | NoSession::SignedOut) => Ok(None),
-            Err(NoSession::Failed(error)) => Err(error),
+    /// Resumes the session of a request if it belongs to an account that may make the request. Never starts one.
+    pub(crate) async fn signed_in(request: &Parts) -> Result<Option<Self>, InternalError> {
+        Self::if_signed_in(Self::extract(request, StartSession::Never).await)
+    }
+
+    fn if_signed_in(extracted: Result<Self, NoSession>) -> Result<Option<Self>, InternalError> {
+        match extracted {
+            Err(NoSession::Failed(UseCaseError::InternalError(error))) => Err(error),
+            extracted => Ok(extracted.ok().filter(|session| session.state.is_some())),
         }
     }
 }
@@ -145,13 +164,17 @@ pub struct Creator(Parts);
 
 impl Creator {
     /// Checks that the person who sent the request may use a feature, such as the vault. `availability` is the
-    /// feature's setting, which makes it available to everyone, only to accounts, or to nobody.
+    /// feature's setting, which makes it available to everyone, only to accounts, or to nobody. A remembered session
+    /// passes, because the caller gets no account in whose name it could act.
     ///
     /// # Errors
     ///
     /// Fails with `AccountRequired` if the sender may not.
     pub async fn check(&self, availability: Availability) -> Result<(), UseCaseError> {
-        self.account(availability).await.map(drop)
+        if availability == Availability::Everyone {
+            return Ok(());
+        }
+        Ok(availability.check(self.even_if_remembered().await?.is_some())?)
     }
 
     /// Like [`Self::check`], for creating an item that is owned by an email address, such as an API key. If the feature
@@ -162,26 +185,24 @@ impl Creator {
     ///
     /// Fails with `AccountRequired` if the sender may not create it.
     pub async fn check_owner(&self, availability: Availability, address: &str) -> Result<(), UseCaseError> {
-        let Some(account) = self.account(availability).await? else { return Ok(()) };
+        if availability == Availability::Everyone {
+            return Ok(());
+        }
+        let account = self.signed_in().await?.ok_or(Refusal::AccountRequired)?;
         let requested = address.parse::<EmailAddress>().map_err(Refusal::from)?.normalized();
         Ok(availability.check(account.address()?.is_some_and(|own| own.normalized() == requested))?)
     }
 
-    /// Returns the sender's account, or `None` if the feature is open to everyone. Fails if the sender may not use the
-    /// feature.
-    async fn account(&self, availability: Availability) -> Result<Option<Arc<SessionState>>, UseCaseError> {
-        if availability == Availability::Everyone {
-            return Ok(None);
-        }
-        let state = self.signed_in().await?;
-        availability.check(state.is_some())?;
-        Ok(state)
+    /// Returns the account in whose name the sender may act. Returns `None` if the sender is not signed in, is only
+    /// remembered, or still has to add a required second factor.
+    pub async fn signed_in(&self) -> Result<Option<Arc<SessionState>>, UseCaseError> {
+        Ok(self.even_if_remembered().await?.filter(|state| state.check_not_remembered().is_ok()))
     }
 
-    /// Returns the sender's account. Returns `None` if the sender is not signed in, or still has to add a required
-    /// second factor.
-    pub async fn signed_in(&self) -> Result<Option<Arc<SessionState>>, UseCaseError> {
-        let state = ActiveSession::signed_in(&self.0).await?.and_then(|session| session.state);
+    /// Like [`Self::signed_in`], for a page that only shows something about the account.
+    pub async fn even_if_remembered(&self) -> Result<Option<Arc<SessionState>>, UseCaseError> {
+        let extracted = ActiveSession::extract_even_if_remembered(&self.0, StartSession::Never).await;
+        let state = ActiveSession::if_signed_in(extracted)?.and_then(|session| session.state);
         Ok(state.filter(|state| !state.must_enrol))
     }
 }

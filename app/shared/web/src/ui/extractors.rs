@@ -10,6 +10,9 @@
 //! On a page, the extractor starts a session if the browser has none. A page can choose another behaviour with a layer,
 //! such as `Extension(StartSession::OrTransient)`. For a form, [its route](super::FormRoute::session) decides whether a
 //! session is started.
+//!
+//! A remembered session can open pages, but needs a step-up before it can post a form, unless the form's route
+//! [allows it](super::FormRoute::allow_remembered).
 
 use std::sync::Arc;
 
@@ -21,10 +24,12 @@ use postern_core::model::{AccountContext, Refusal, SessionContext};
 use postern_core::rules::Availability;
 use postern_identity::sessions::SessionState;
 
+use super::forms::refused::RefusedForm;
 use super::path::Page;
 use super::reply::{UiResult, sign_in_url};
 use super::result::UiError;
 use super::site::site;
+use super::step_up::pending::PendingStepUp;
 use super::visitor::Visitor;
 use crate::session::{ActiveSession, SessionControl, StartSession};
 
@@ -139,7 +144,7 @@ impl<S: Sync> FromRequestParts<S> for ApiKeyOwner {
 }
 
 /// Somebody who may use the quorum, to split a secret or to request its codes. They need no session if the quorum is
-/// open to everyone.
+/// open to everyone. Otherwise they are named in the quorum, so a remembered session is sent to a step-up first.
 pub struct QuorumCreator;
 
 impl<S: Sync> FromRequestParts<S> for QuorumCreator {
@@ -148,7 +153,12 @@ impl<S: Sync> FromRequestParts<S> for QuorumCreator {
     async fn from_request_parts(parts: &mut Parts, _: &S) -> UiResult<Self> {
         let availability = site().features().quorum;
         if availability != Availability::Everyone {
-            user_of_feature(parts, availability, Page::find(parts.uri.path()).unwrap_or(Page::QUORUM)).await?;
+            let page = Page::find(parts.uri.path()).unwrap_or(Page::QUORUM);
+            let visitor = user_of_feature(parts, availability, page).await?;
+            if let Err(Refusal::StepUp { with }) = visitor.check_not_remembered() {
+                drop(PendingStepUp::begin(&visitor, RefusedForm::for_page(page, ""), with).await?);
+                return Err(UiError::Redirect(Page::STEP_UP.to_string()));
+            }
         }
         Ok(Self)
     }

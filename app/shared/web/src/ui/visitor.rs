@@ -7,9 +7,9 @@ use axum::response::Response;
 use http::request::Parts;
 use leptos::prelude::with_context;
 use parking_lot::Mutex;
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
-use postern_core::model::{Language, SessionContext};
+use postern_core::model::{Language, Refusal, SessionContext};
 use postern_identity::i18n;
 use postern_identity::sessions::SessionState;
 
@@ -18,7 +18,7 @@ use super::flash::{FlashMessage, NextPage, ShownMessage};
 use super::path::Page;
 use super::result::UiError;
 use super::site::{Site, site};
-use crate::session::{ActiveSession, SessionControl, StartSession, browser};
+use crate::session::{ActiveSession, NoSession, SessionControl, StartSession, browser};
 
 /// The key of the session's flash message.
 const FLASH_KEY: &str = "flash-message";
@@ -54,7 +54,13 @@ impl Visitor {
             return Ok(visitor);
         }
 
-        let visitor = Self::from_session(Box::pin(ActiveSession::extract(parts, start)).await?);
+        let visitor = match Box::pin(ActiveSession::extract(parts, start)).await {
+            // This is a form without a session of its own, which cannot wait for a step-up. Its page asks for one.
+            Err(NoSession::Failed(UseCaseError::Refused(Refusal::StepUp { .. }))) => {
+                return Err(UiError::Redirect(Page::find(parts.uri.path()).unwrap_or(Page::STEP_UP).to_string()));
+            }
+            session => Self::from_session(session?),
+        };
         if parts.method.is_safe()
             && NonceCookie::FLASH.read(visitor.site.is_https()).is_some()
             && let Some(page) = Page::find(parts.uri.path())
@@ -91,6 +97,11 @@ impl Visitor {
             return Err(UiError::Redirect(Page::ADD_FACTOR.to_string()));
         }
         Ok(())
+    }
+
+    /// Asks for a step-up if the session is only remembered.
+    pub(super) fn check_not_remembered(&self) -> Result<(), Refusal> {
+        self.loaded.as_ref().map_or(Ok(()), |state| state.check_not_remembered())
     }
 
     /// Returns the session and user state. If signed in, this is the snapshot from the start of the request.

@@ -20,8 +20,8 @@ pub fn approval_page(
     let warning = (progress.requested_by.is_none() && guide.is_none()).then(|| {
         view! { <p class="unverified"><strong>{t!("quorum-unverified")}</strong>" "{t!("quorum-unverified", "text")}</p> }
     });
-    let sign_in = holder.sign_in_url.map(|href| {
-        let link = view! { <a href=href>{t!("quorum-sign-in-to-approve", "link")}</a> };
+    let sign_in = holder.sign_in.map(|(label, href)| {
+        let link = view! { <a href=href>{label}</a> };
         view! { <p>{embed(&t!("quorum-sign-in-to-approve", link = SLOT), link)}</p> }
     });
     let switches = holder.vault.map(|_| view! { <ShareSwitches /> });

@@ -115,7 +115,7 @@ fn signed_out_page(id: QuorumId, holder: Holder) -> AnyView {
     view! {
         <CardWithRemarks remarks=add_share_link(id)>
             <Heading title=t!("quorum-signed-out") lede=t!("quorum-signed-out", "text") />
-            {holder.sign_in_url.map(|href| view! { <a class=Kind::Filled.class() href=href>{t!("quorum-sign-in-to-ask", "link")}</a> })}
+            {holder.sign_in.map(|(label, href)| view! { <a class=Kind::Filled.class() href=href>{label}</a> })}
         </CardWithRemarks>
     }
     .into_any()

@@ -57,7 +57,7 @@ struct OtpSent {
 )]
 async fn send(
     State(codes): State<EmailCodes>,
-    ActiveSession { context, .. }: ActiveSession,
+    EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
     Json(SendOtp { email }): Json<SendOtp>,
 ) -> ApiResult<impl IntoResponse> {
     let sent = codes.send(&context, CodeForm::ConfirmAddress, &email).await?;
@@ -88,7 +88,7 @@ async fn send(
 )]
 async fn verify(
     State(codes): State<EmailCodes>,
-    ActiveSession { context, .. }: ActiveSession,
+    EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = codes.verify(&context, &otp.code()?).await;

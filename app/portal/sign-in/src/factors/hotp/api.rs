@@ -116,7 +116,7 @@ async fn begin(
 )]
 async fn verify(
     State(service): State<HotpService>,
-    ActiveSession { context, .. }: ActiveSession,
+    EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
     Json(otp): Json<Otp>,
 ) -> HotpResult {
     respond(service.verify(&context, &otp.code()?).await, &service, &context).await

@@ -116,7 +116,7 @@ async fn finish_registration(
 )]
 async fn begin_authentication(
     State(keys): State<PasskeyService>,
-    ActiveSession { context, .. }: ActiveSession,
+    EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
 ) -> ApiResult<impl IntoResponse> {
     Ok(Json(keys.begin_authentication(&context).await?))
 }
@@ -146,12 +146,12 @@ pub struct Verified {
         (status = OK, description = "The passkey was verified.", body = Verified,
             headers(("Set-Cookie" = String, description = "A new session cookie, which is set if this request raised \
                 the session's level."))),
-        ErrorResponses<(SessionRoute, StateChange, JsonBody, EnrolledFactor, FactorAttempt, KeyAssertion)>,
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, EnrolledFactor, FactorAttempt, KeyAssertion, RememberedSession)>,
     ),
 )]
 async fn finish_authentication(
     State(keys): State<PasskeyService>,
-    ActiveSession { context, .. }: ActiveSession,
+    EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
     Json(response): Json<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     let passed = keys.finish_authentication(&context, &response).await?;
@@ -172,7 +172,7 @@ async fn finish_authentication(
     params(("id" = String, Path, description = "The id of the passkey to confirm.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
         (status = OK, description = "The options to pass to `navigator.credentials.get()`.", body = RequestOptions),
-        ErrorResponses<(SessionRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
+        ErrorResponses<(SessionRoute, StateChange, EnrolledFactor, ChallengeRequest, RememberedSession)>,
     ),
 )]
 async fn begin_role_confirmation(

@@ -99,7 +99,7 @@ async fn begin(
 )]
 async fn verify(
     State(service): State<TotpService>,
-    ActiveSession { context, .. }: ActiveSession,
+    EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = service.verify(&context, &otp.code()?).await;

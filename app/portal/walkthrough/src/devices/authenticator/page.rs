@@ -11,7 +11,7 @@ use super::service::{DemoAuthenticator, DemoCode, MovingFactor};
 const PAGE: Page = Page::PHONE;
 
 pub fn routes() -> Router<DemoAuthenticator> {
-    PAGE.router(load_page).merge(form::<Press>(PAGE)).merge(form::<Remove>(PAGE))
+    PAGE.router(load_page).merge(form::<Press>(PAGE).allow_remembered()).merge(form::<Remove>(PAGE))
 }
 
 async fn load_page(visitor: Visitor, State(authenticator): State<DemoAuthenticator>) -> UiResult {

@@ -20,7 +20,7 @@ pub struct KeyForms {
 pub fn routes(sign_in: SignIn, demo_key: DemoKey) -> Router {
     Router::new()
         .merge(form::<SignInWithKey>(Page::SIGN_IN))
-        .merge(form::<StepUpWithKey>(Page::STEP_UP))
+        .merge(form::<StepUpWithKey>(Page::STEP_UP).allow_remembered())
         .with_state(KeyForms { sign_in, demo_key })
 }
 

@@ -60,6 +60,8 @@ pub fn form<F: ServerForm>(page: Page) -> FormRoute<F> {
         query: None,
         summarize: None,
         is_tried: false,
+        // The console has a stricter rule of its own, and the demo's administrator need not be signed in at all.
+        allows_remembered: page.is_admin(),
     };
     let mut route = sessionless_form();
     route.options.page = Some(page);
@@ -105,6 +107,7 @@ struct FormPage {
     query: Option<QueryBuilder>,
     summarize: Option<Summarizer>,
     is_tried: bool,
+    allows_remembered: bool,
 }
 
 /// Decodes a body and returns the query string of the form's page.
@@ -125,9 +128,18 @@ impl<F: ServerForm> FormRoute<F> {
     /// sign in if the form is only for accounts.
     ///
     /// With this option, the form also accepts an expired submission token, so it works however long its page has been
-    /// open. The form must therefore need nothing from the session, and must be harmless if it is repeated.
+    /// open. The form must therefore need nothing from the session, and must be harmless if it is repeated. Anybody
+    /// can post it, and so can a remembered session.
     pub fn session(mut self, start: StartSession) -> Self {
         self.page().session = start;
+        self.page().allows_remembered |= start != StartSession::Never;
+        self
+    }
+
+    /// Lets a remembered session post the form without a step-up. Anybody who has the browser, or a copy of its cookie,
+    /// can then do so for weeks.
+    pub const fn allow_remembered(mut self) -> Self {
+        self.page().allows_remembered = true;
         self
     }
 
@@ -268,7 +280,12 @@ impl FormOptions {
 
     async fn run(&self, parts: &Parts, mut body: Bytes) -> UiResult<Response> {
         let Some(options) = &self.page else { return Ok(call_server_fn(self.declared_path, body).await) };
-        let visitor = Visitor::load(parts, options.session).await?;
+        let visitor = match Visitor::current() {
+            Some(visitor) => visitor,
+            None => {
+                Visitor::from_session(ActiveSession::extract_even_if_remembered(parts, options.session).boxed().await?)
+            }
+        };
         provide_context(FormBody(body.clone()));
 
         match shown_nonce() {
@@ -294,6 +311,11 @@ impl FormOptions {
             None => {}
         }
 
+        if !options.allows_remembered
+            && let Err(step_up) = visitor.check_not_remembered()
+        {
+            return Box::pin(self.refuse(options, &visitor, &body, step_up.into())).await;
+        }
         let mut response = call_server_fn(self.declared_path, body.clone()).await;
 
         // The function may have replaced the session, for example by signing out.
@@ -405,7 +427,7 @@ impl FormPage {
 }
 
 async fn has_role(request: &Parts) -> bool {
-    let session = ActiveSession::extract(request, StartSession::Never).boxed().await;
+    let session = ActiveSession::extract_even_if_remembered(request, StartSession::Never).boxed().await;
     session.is_ok_and(|session| session.state.is_some_and(|state| state.user().role().is_some()))
 }
 

@@ -101,7 +101,7 @@ pub(in crate::ui) async fn submit_once(
 }
 
 async fn has_live_session(request: &Parts) -> Result<bool> {
-    match ActiveSession::extract(request, StartSession::Never).await {
+    match ActiveSession::extract_even_if_remembered(request, StartSession::Never).await {
         Err(NoSession::Failed(error)) => Err(error),
         session => Ok(session.is_ok()),
     }
