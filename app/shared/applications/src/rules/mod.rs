@@ -178,8 +178,9 @@ impl Rules {
 
     /// Returns all requirements that the request must meet. The list is empty for public requests.
     ///
-    /// For a canonical path, the first matching rule wins. A non-canonical path could be routed anywhere, so it must
-    /// meet the requirements of every path on the host.
+    /// For a canonical path, the first matching rule wins. A path such as `/admin.json` must also meet the rule for
+    /// `/admin`, unless the matching rule names it. A non-canonical path could be routed anywhere, so it must meet the
+    /// requirements of every path on the host.
     ///
     /// # Errors
     /// Fails if no rule covers the request.
@@ -189,9 +190,11 @@ impl Rules {
             let first =
                 rules.clone().enumerate().find_map(|(index, rule)| Some((index, rule, rule.matched_depth(&path)?)));
             let (index, rule, depth) = first.ok_or(Unmatched::NoRule)?;
-            if rules.clone().take(index).flat_map(|earlier| &earlier.paths).all(|prefix| path.is_outside(prefix, depth))
-            {
-                return Ok(rule.requirement().into_iter().collect());
+            let mut earlier = rules.clone().take(index);
+            if earlier.clone().flat_map(|it| &it.paths).all(|prefix| path.is_outside(prefix, depth)) {
+                let is_same_page = |prefix: &PathPrefix| prefix.depth() > depth && path.is_format_of(prefix);
+                let without_suffix = earlier.find(|it| it.paths.iter().any(is_same_page));
+                return Ok(without_suffix.into_iter().chain([rule]).filter_map(Rule::requirement).collect());
             }
         }
 

@@ -77,6 +77,17 @@ impl<'a> CanonicalPath<'a> {
         prefix.depth() <= self.0.len() && self.0.iter().zip(&prefix.0).all(|(segment, name)| segment.equals(name))
     }
 
+    /// Returns whether the path would be inside `prefix` without a suffix such as `.json` on the prefix's last segment.
+    /// Rails and other frameworks serve `/admin.json` as another format of `/admin`.
+    pub(super) fn is_format_of(&self, prefix: &PathPrefix) -> bool {
+        let Some((name, parents)) = prefix.0.split_last() else { return false };
+        let has_suffix = |segment: &Segment<'_>| {
+            segment.decoded.to_lowercase().strip_prefix(&name.to_lowercase()).is_some_and(|rest| rest.starts_with('.'))
+        };
+        self.0.get(parents.len()).is_some_and(has_suffix)
+            && self.0.iter().zip(parents).all(|(segment, name)| segment.equals(name))
+    }
+
     /// Returns whether the path is certain to be outside `prefix`, no matter how an application normalises it. The
     /// first `configured` segments of the path are known to match a configured rule, so special characters in those
     /// segments are trusted.

@@ -131,13 +131,31 @@ fn canonical_path_must_satisfy_only_matching_rule() {
     for (level, paths) in [
         (3, "/admin /admin/ /admin/users/7"),
         (2, "/%C3%BCber%20uns /%c3%bcber%20uns/x"),
-        (1, "/ /administrator /admi /admin.php /x/admin /.well-known/x /@ada /?q=m\u{fc}ller&a=//../%25"),
+        (1, "/ /administrator /admi /admins.php /x/admin.php /x/admin /.well-known/x /@ada /?q=m\u{fc}ller&a=//../%25"),
         (1, "/wiki/M%C3%BCller /wiki/Special:Search /wiki/Acme_Inc. /f/a%20(1).txt /dav/ada%40example.org/"),
     ] {
         for path in paths.split(' ') {
             assert_eq!(levels(&prefixes, path), Ok(vec![level]), "{path}");
         }
     }
+}
+
+#[test]
+fn path_with_a_format_suffix_must_also_satisfy_the_rule_without_it() {
+    let prefixes = [("/admin", 3), ("/admin.css", 1), ("/api/users", 2), ("/", 1)];
+
+    for (expected, paths) in [
+        (&[3, 1][..], "/admin.json /ADMIN.Json /admin.json/ /admin.php/users /admin.en.html /admin..json"),
+        (&[2, 1], "/api/users.csv"),
+        (&[1], "/admin.css /api.json /api.v2/users /other/users.csv"),
+        (&[3, 1, 2, 1], "/admin%2Ejson /admin.j%73on /API/users.csv"),
+    ] {
+        for path in paths.split(' ') {
+            assert_eq!(levels(&prefixes, path).as_deref(), Ok(expected), "{path}");
+        }
+    }
+    assert_eq!(level("GET", "https://wiki.example.org/public.html"), Ok(1));
+    assert_eq!(levels(&[("/admin", 3)], "/admin.json"), Err(Unmatched::NoRule));
 }
 
 proptest! {
