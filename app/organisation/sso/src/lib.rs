@@ -31,6 +31,9 @@ pub mod shared_account;
 use postern_applications::Registry;
 use postern_web::ui::SiteOrganisation;
 
+/// The prefix of an OpenID Connect access token. An app password can begin in the same way by chance, but is shorter.
+const ACCESS_TOKEN_PREFIX: &str = "postern_at_";
+
 /// Returns the callbacks that let pages and the HTTP layer query the applications in `registry`. One looks up an
 /// application's icon, and the other checks whether an origin has a registered redirect URI.
 pub fn site_organisation(registry: &Registry) -> SiteOrganisation {

@@ -420,7 +420,9 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
 fn app_password(headers: &HeaderMap) -> Option<Secret<String>> {
     let credential = |(user, password): (_, Secret<String>)| if password.expose().is_empty() { user } else { password };
     let password = basic_credentials(headers).map(credential).or_else(|| bearer_token(headers))?;
-    password.expose().starts_with(AppPasswordValue::PREFIX).then_some(password)
+    let text = password.expose();
+    let is_access_token = text.starts_with(crate::ACCESS_TOKEN_PREFIX) && text.parse::<AppPasswordValue>().is_err();
+    (text.starts_with(AppPasswordValue::PREFIX) && !is_access_token).then_some(password)
 }
 
 fn bearer_token(headers: &HeaderMap) -> Option<Secret<String>> {
@@ -522,6 +524,8 @@ mod tests {
             ("Bearer  postern_x", true),
             ("Basic cG9zdGVybl94OmFkYQ==", false),
             ("Bearer eyJhbGciOiJub25lIn0.e30.", false),
+            (&format!("Bearer postern_at_{}", "A".repeat(61)), true),
+            (&format!("Bearer postern_at_{}", "A".repeat(86)), false),
             ("Token postern_x", false),
             ("postern_x", false),
         ] {

@@ -23,7 +23,7 @@ impl TokenKind {
     const fn prefix(self) -> &'static str {
         match self {
             Self::Code => "postern_code_",
-            Self::Access => "postern_at_",
+            Self::Access => crate::ACCESS_TOKEN_PREFIX,
             Self::Refresh => "postern_rt_",
         }
     }
