@@ -57,6 +57,9 @@ pub struct Application<G = GroupName, C = Connection<G>> {
     /// The custom claims of an application that uses OpenID Connect.
     #[serde(default = "Vec::new", skip_serializing_if = "Vec::is_empty")]
     pub claims: Vec<CustomClaim<G>>,
+    /// When the secret that was replaced stops working. `None` until the new secret has been used.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub previous_secret_ends_at: Option<Timestamp>,
     /// The protocol and its settings.
     pub connection: C,
 }
@@ -146,6 +149,7 @@ impl<G, C> Application<G, C> {
             name: self.name.clone(),
             description: self.description.clone(),
             icon_id: self.icon_id.clone(),
+            previous_secret_ends_at: self.previous_secret_ends_at,
             url: self.url.clone(),
             requirement: self.requirement.map_groups(convert),
             upcoming_level: self.upcoming_level,
@@ -178,12 +182,6 @@ impl<G> Application<G> {
     /// Returns the connection if it is forward auth.
     pub const fn proxy(&self) -> Option<&ProxyConnection<G>> {
         if let Connection::ReverseProxy(proxy) = &self.connection { Some(proxy) } else { None }
-    }
-
-    /// Returns whether the application's secret has been rotated and the old secret still works.
-    pub fn has_previous_secret(&self) -> bool {
-        self.openid().is_some_and(|it| it.previous_secret.is_some())
-            || self.radius().is_some_and(|it| it.previous_secret.is_some())
     }
 
     /// Returns the connection if it is RADIUS.

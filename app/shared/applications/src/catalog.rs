@@ -62,7 +62,10 @@ pub struct Catalog {
     /// When the most recent scheduled level increase in this catalog took effect. If the clock goes back before this
     /// time, the catalog has to be rebuilt.
     pub valid_from: Option<Timestamp>,
-    /// When the next scheduled level takes effect. The catalog has to be rebuilt at that time.
+    /// Like `valid_from`, for the most recent end of a previous secret.
+    pub(super) last_secret_end: Option<Timestamp>,
+    /// When the next scheduled level takes effect, or the next previous secret ends. The catalog has to be rebuilt at
+    /// that time.
     pub(super) valid_until: Option<Timestamp>,
 }
 
@@ -114,6 +117,9 @@ impl Catalog {
         // If a declared application and a stored one have the same client id, the declared one is used.
         for mut application in stored.applications.iter().map(by_name).chain(declarations.to_applications()) {
             application.start_upcoming_level(now);
+            if application.previous_secret_ends_at.is_some_and(|end| end <= now) {
+                application.remove_previous_secret();
+            }
             by_id.insert(application.id.clone(), Arc::new(application));
         }
 
@@ -122,6 +128,9 @@ impl Catalog {
         let clients = applications.iter().filter_map(|it| Some((it.id.clone(), Arc::new(it.to_openid()?)))).collect();
         let origin = format!("{}/", settings.origin).parse::<Target>();
         let level_starts = stored.applications.iter().filter_map(|it| Some(it.upcoming_level?.from));
+        let secret_ends = stored.applications.iter().filter_map(|it| it.previous_secret_ends_at);
+        let changes =
+            applications.iter().flat_map(|it| [it.upcoming_level.map(|level| level.from), it.previous_secret_ends_at]);
 
         Self {
             portal_host: origin.map_or_default(|origin| origin.host().to_owned()),
@@ -132,7 +141,8 @@ impl Catalog {
             token_rules_hash: OnceLock::new(),
             client_origins: OnceLock::new(),
             valid_from: level_starts.filter(|from| *from <= now).max(),
-            valid_until: applications.iter().filter_map(|it| Some(it.upcoming_level?.from)).min(),
+            last_secret_end: secret_ends.filter(|end| *end <= now).max(),
+            valid_until: changes.flatten().min(),
             declarations,
             stored,
             applications,

@@ -211,6 +211,7 @@ impl ApplicationFields {
         let mut changed = Application {
             upcoming_level,
             icon_id: current.icon_id.clone(),
+            previous_secret_ends_at: current.previous_secret_ends_at,
             restrictions: current.restrictions.clone(),
             ..fields.application(current.id.clone(), current.source, connection)?
         };
@@ -301,6 +302,7 @@ impl ApplicationFields {
                 otherwise: None,
             },
             icon_id: None,
+            previous_secret_ends_at: None,
             upcoming_level: None,
             restrictions: Vec::new(),
             sent_groups: optional(self.send_groups.as_deref(), SentGroups::parse, InvalidField::SendGroups)?

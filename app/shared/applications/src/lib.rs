@@ -14,6 +14,7 @@
 //! | [`rules`] | which requests a rule matches, and who may send them |
 //! | `application` | the settings that all applications have |
 //! | `openid`, `scope`, `algorithm`, `proxy`, `radius` | the connections: OpenID Connect, a reverse proxy or RADIUS |
+//! | `previous_secret` | when a secret that was replaced stops working |
 //! | `shared_code` | the codes of shared accounts |
 //! | `icon` | the uploaded icon of an application |
 //! | `recipe` | the recipe with which an application was added |
@@ -57,6 +58,7 @@ mod lists;
 pub mod lockout;
 mod monitor;
 mod openid;
+mod previous_secret;
 mod proxy;
 mod radius;
 mod recipe;

@@ -34,7 +34,7 @@ const PRIVATE_DOMAINS: [&str; 9] =
 pub struct OpenIdConnection {
     /// The hash of the client secret, or `None` for a public client.
     pub secret: Option<SecretHash>,
-    /// The hash of the secret that `secret` replaced. The old secret keeps working until an administrator removes it.
+    /// The hash of the secret that `secret` replaced. The old secret keeps working for a while.
     pub previous_secret: Option<SecretHash>,
     /// Where authorization responses may be sent (RFC 6749 §3.1.2).
     pub redirect_uris: Vec<String>,
@@ -63,7 +63,7 @@ pub struct SecretHash(#[serde(with = "serde_bytes")] [u8; 32]);
 
 impl SecretHash {
     /// Hashes a client secret with SHA-256, without salt or stretching.
-    pub fn of(secret: &str) -> Self {
+    pub fn of(secret: impl AsRef<[u8]>) -> Self {
         Self(Sha256::digest(secret).into())
     }
 }

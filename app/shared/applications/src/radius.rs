@@ -19,7 +19,7 @@ pub struct RadiusConnection {
     /// The shared secret. Unlike an OpenID Connect client secret, it cannot be stored as a hash, because Postern signs
     /// its responses with it.
     pub secret: Secret<String>,
-    /// The secret that `secret` replaced. The old secret keeps working until an administrator removes it.
+    /// The secret that `secret` replaced. The old secret keeps working for a while.
     pub previous_secret: Option<Secret<String>>,
     /// Whether requests without a Message-Authenticator are dropped (CVE-2024-3596).
     pub requires_message_authenticator: bool,

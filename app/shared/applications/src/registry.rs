@@ -354,11 +354,13 @@ impl Registry {
         tx.put(&tables::marker(), &(), None)
     }
 
-    /// Returns whether the catalog has to be rebuilt because of a scheduled level. Either such a level has started
-    /// since the catalog was built, or the catalog applied one too early because the clock was ahead.
+    /// Returns whether the catalog has to be rebuilt because of a scheduled level or the end of a previous secret.
+    /// Either its time has come since the catalog was built, or the catalog applied it too early because the clock was
+    /// ahead.
     fn is_outdated(&self, catalog: &Catalog, now: Timestamp) -> bool {
         let latest = self.backend.time_bounds_at(now).latest;
-        catalog.valid_until.is_some_and(|until| until <= latest) || catalog.valid_from > Some(latest)
+        catalog.valid_until.is_some_and(|until| until <= latest)
+            || catalog.valid_from.max(catalog.last_secret_end) > Some(latest)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Warnings about settings of an application that are valid, but may not do what the administrator intends.
 
 use crate::rules::{Member, Requirement};
-use postern_core::model::GroupName;
+use postern_core::model::{GroupName, Rfc3339, Timestamp};
 use postern_core::rules::SignUp;
 use serde::{Deserialize, Serialize};
 
@@ -10,6 +10,7 @@ use crate::catalog::{Catalog, HostProblem};
 use crate::custom_claims::CustomClaim;
 use crate::proxy::PathAccess;
 use postern_identity::Settings;
+use postern_identity::i18n::time::day_and_time;
 
 /// A likely mistake in an application's settings. It does not prevent saving them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,7 +58,10 @@ pub enum Warning {
         row: String,
     },
     /// The application's previous secret still works.
-    PreviousSecret,
+    PreviousSecret {
+        /// When it stops working. `None` until the new secret has been used.
+        ends_at: Option<Rfc3339>,
+    },
     /// The application uses RADIUS, but `radius.address` is not set, so Postern does not listen for RADIUS requests. A
     /// demo never gives this warning.
     RadiusOff,
@@ -75,6 +79,11 @@ pub enum Warning {
 }
 
 impl Warning {
+    /// Returns whether this is the warning that the previous secret still works.
+    pub const fn is_previous_secret(&self) -> bool {
+        matches!(self, Self::PreviousSecret { .. })
+    }
+
     /// Explains the warning in the current language.
     pub fn describe(&self) -> String {
         match self {
@@ -89,7 +98,10 @@ impl Warning {
             Self::OpenedPath { path } => t!("application-warning-opened-path", path = path),
             Self::UnreachableClaim { row } => t!("application-warning-unreachable-claim", row = row),
             Self::NoTrustedProxy => t!("application-warning-no-trusted-proxy"),
-            Self::PreviousSecret => t!("application-warning-previous-secret"),
+            Self::PreviousSecret { ends_at: None } => t!("application-warning-previous-secret"),
+            Self::PreviousSecret { ends_at: Some(end) } => {
+                t!("application-warning-previous-secret", "ends", time = day_and_time(end.time()))
+            }
             Self::RadiusOff => t!("application-warning-radius-off"),
             Self::MessageAuthenticatorNotRequired => t!("application-warning-message-authenticator"),
             Self::RadiusClientTaken { client, name } => {
@@ -130,7 +142,8 @@ impl Catalog {
         warnings.extend(openid.filter(|it| it.allows_http).map(|_| Warning::AllowsHttp));
         let unreachable = CustomClaim::unreachable(&application.claims);
         warnings.extend(unreachable.map(|row| Warning::UnreachableClaim { row: row.to_string() }));
-        warnings.extend(openid.and_then(|it| it.previous_secret).map(|_| Warning::PreviousSecret));
+        let ends_at = application.previous_secret_ends_at.map(Timestamp::rfc3339);
+        warnings.extend(application.has_previous_secret().then_some(Warning::PreviousSecret { ends_at }));
 
         if application.source != Source::Store {
             let unknown = application.groups().into_iter().filter(|name| self.groups().find(name).is_none());
@@ -157,7 +170,6 @@ impl Catalog {
         warnings.extend((settings.radius_address.is_none() && !settings.is_demo).then_some(Warning::RadiusOff));
         warnings.extend(contested.map(|(client, name)| Warning::RadiusClientTaken { client, name }));
         warnings.extend((!radius.requires_message_authenticator).then_some(Warning::MessageAuthenticatorNotRequired));
-        warnings.extend(radius.previous_secret.as_ref().map(|_| Warning::PreviousSecret));
         warnings
     }
 }

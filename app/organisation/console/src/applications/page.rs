@@ -59,7 +59,7 @@ pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
 pub fn replace_secret_button(frame: &Frame, application: &ApplicationView) -> Option<AnyView> {
     let can_replace = application.settings.public != Some(true)
         && can_change(frame, application)
-        && !application.warnings.contains(&Warning::PreviousSecret);
+        && !application.warnings.iter().any(Warning::is_previous_secret);
     let hidden = vec![("id".into(), application.id.clone())];
     let label = t!("console-app-replace-secret");
     can_replace.then(|| view! { <ButtonForm action=paths::REPLACE_SECRET hidden label kind=Kind::Quiet /> }.into_any())
@@ -177,7 +177,7 @@ fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
 pub fn warnings(frame: &Frame, application: &ApplicationView) -> AnyView {
     let banner = |warning: &Warning| {
         let text = warning.describe();
-        let remove = (*warning == Warning::PreviousSecret && can_change(frame, application))
+        let remove = (warning.is_previous_secret() && can_change(frame, application))
             .then(|| previous_secret::remove_button(&application.id));
         let action = remove.into_any();
         view! { <Banner tone=Tone::Warning action>{text}</Banner> }

@@ -59,7 +59,7 @@ pub fn credentials_view(
     settings: &ConnectionSettings,
 ) -> AnyView {
     let ApplicationCredentials { id, client_secret, secret, warnings, .. } = credentials;
-    let text = if warnings.contains(&Warning::PreviousSecret) {
+    let text = if warnings.iter().any(Warning::is_previous_secret) {
         t!("console-app-secret-replaced", name = name.as_str())
     } else {
         t!("console-app-added-openid", name = name.as_str())

@@ -147,7 +147,8 @@ async fn remove_application(admin: Management, Path(path): Path<ApplicationPath>
 
 /// Create a new client secret
 ///
-/// For a RADIUS application, this is its shared secret. The previous secret works until it is removed.
+/// For a RADIUS application, this is its shared secret. The previous secret stops working 7 days after the new one
+/// is first used, or when you remove it.
 #[utoipa::path(
     post,
     path = "/applications/{application}/secrets",

@@ -273,13 +273,14 @@ impl ApplicationService {
             .await
     }
 
-    /// Gives an application a new secret. The previous one works until it is [removed](Self::remove_previous_secret).
+    /// Gives an application a new secret. The previous one works until 7 days after the first use of the new one, or
+    /// until it is [removed](Self::remove_previous_secret).
     ///
     /// # Errors
     /// Fails if the admin may not manage applications, or the application is not in the store, has no secret, or
     /// still has a previous one.
     pub async fn replace_secret(&self, application: &str) -> Result<ApplicationCredentials> {
-        let replace = |connection: &mut Connection| match connection {
+        let replace = |application: &mut Application| match &mut application.connection {
             Connection::OpenId(openid) if !openid.is_public() && openid.previous_secret.is_none() => {
                 let secret = self.new_client_secret();
                 openid.previous_secret = openid.secret.replace(SecretHash::of(secret.expose()));
@@ -302,12 +303,8 @@ impl ApplicationService {
     /// # Errors
     /// Fails if the admin may not manage applications, or the application is not in the store or has no such secret.
     pub async fn remove_previous_secret(&self, application: &str) -> Result<()> {
-        let remove = |connection: &mut Connection| {
-            let removed = match connection {
-                Connection::OpenId(openid) => openid.previous_secret.take().map(drop),
-                Connection::Radius(radius) => radius.previous_secret.take().map(drop),
-                Connection::ReverseProxy(_) | Connection::SharedAccount(_) => None,
-            };
+        let remove = |application: &mut Application| {
+            let removed = application.has_previous_secret().then(|| application.remove_previous_secret());
             removed.ok_or(ManagementRefusal::NoPreviousSecret)
         };
         self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
@@ -317,7 +314,7 @@ impl ApplicationService {
         &self,
         application: &str,
         action: Action,
-        change: impl Fn(&mut Connection) -> Result<T, ManagementRefusal> + Sync,
+        change: impl Fn(&mut Application) -> Result<T, ManagementRefusal> + Sync,
     ) -> Result<(Application, T)> {
         self.admin.require(ManageApplications)?;
 
@@ -328,7 +325,7 @@ impl ApplicationService {
                 if !changed.connection.has_secret() {
                     return Err(ManagementRefusal::NoSecret.into());
                 }
-                let outcome = change(&mut changed.connection)?;
+                let outcome = change(&mut changed)?;
                 let event = self.application_event(action, &changed);
                 self.stage_application(tx, &with_group_ids(catalog.groups(), &changed)?, event).await?;
                 Ok((changed, outcome))

@@ -512,7 +512,12 @@ impl Provider {
             _ => Ok(()),
         };
         let result = result.map_err(|description| InvalidClient.because(description).into());
-        self.record_if_refused(&application, client.network, result).await.map(|()| application)
+        self.record_if_refused(&application, client.network, result).await?;
+
+        if let Some(secret) = basic_secret.or(form_secret) {
+            self.registry.note_secret_use(&application.id, secret.as_bytes()).await;
+        }
+        Ok(application)
     }
 }
 

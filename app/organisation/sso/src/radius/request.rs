@@ -111,6 +111,12 @@ impl<'a> Request<'a> {
         Ok(Self { packet, secret, query: query(packet, secret) })
     }
 
+    /// Returns whether the sender must know `secret`. Anybody can forge an unsigned request that carries no code.
+    pub fn proves_secret(&self) -> bool {
+        matches!(self.query, Query::Accounting | Query::Verify(_))
+            || self.packet.attribute(attribute::MESSAGE_AUTHENTICATOR).is_some()
+    }
+
     /// Returns the User-Name, or an empty text if it is missing or not UTF-8.
     pub fn user_name(&self) -> &'a str {
         self.text(attribute::USER_NAME).unwrap_or_default()

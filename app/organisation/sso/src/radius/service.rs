@@ -150,6 +150,9 @@ impl Radius {
             }
         };
         self.monitor.note_request(&application.id);
+        if request.proves_secret() {
+            self.registry.note_secret_use(&application.id, request.secret).await;
+        }
 
         let login = Login {
             catalog: &catalog,

@@ -59,7 +59,8 @@ application-warning-domain-without-mail = Eine Regel lässt Personen über @doma
 application-warning-http = Diese Anwendung darf in einem privaten Netzwerk Weiterleitungs-URIs mit http verwenden (allow_http). Ihre Autorisierungscodes können daher unverschlüsselt übertragen werden.
 application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, über sie hat also niemand Zugang.
 application-warning-unsent-group = Mitglieder der Gruppe { $group } können die Anwendung öffnen, aber die Anwendung erfährt nicht, dass sie zu dieser Gruppe gehören. Wenn sie das wissen muss, ergänzen Sie "{ $group }" in send_groups.
-application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
+application-warning-previous-secret = Das bisherige Secret funktioniert noch. Es wird 7 Tage, nachdem die Anwendung das neue erstmals verwendet hat, ungültig.
+    .ends = Das neue Secret wird verwendet. Das bisherige Secret funktioniert noch bis { $time }.
 application-warning-opened-path = Die Regel für { $path } weist nicht alle ab, die sie abweisen soll. Eine weniger strenge Regel steht weiter vorn in der Liste und passt auf dieselben Anfragen, sodass Postern stattdessen jene Regel anwendet. Stellen Sie die speziellere Regel nach vorn.
 application-warning-unreachable-claim = Der eigene Claim { $row } gilt nie, weil eine frühere Zeile mit diesem Namen zuerst zutrifft. Setzen Sie die Zeile für alle ans Ende.
 

@@ -59,7 +59,8 @@ application-warning-domain-without-mail = A rule admits people by their email do
 application-warning-http = This application may use http redirect URIs on a private network (allow_http), so its authorisation codes can travel unencrypted.
 application-warning-unknown-group = The group { $group } does not exist, so nobody gets access through it.
 application-warning-unsent-group = Members of the group { $group } can open the application, but the application is not told that they are in this group. If it needs to know, add "{ $group }" to send_groups.
-application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
+application-warning-previous-secret = The previous secret still works. It stops working 7 days after the application first uses the new one.
+    .ends = The new secret is in use. The previous secret still works until { $time }.
 application-warning-opened-path = The rule for { $path } does not keep out everyone that it should. A less strict rule comes earlier in the list and matches the same requests, so Postern applies that rule instead. Put the more specific rule first.
 application-warning-unreachable-claim = The custom claim { $row } never applies, because an earlier row with this name fits first. Put the row for everyone last.
 

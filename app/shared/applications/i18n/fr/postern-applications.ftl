@@ -59,7 +59,8 @@ application-warning-domain-without-mail = Une règle admet des personnes par @do
 application-warning-http = Cette application peut utiliser des URI de redirection en http sur un réseau privé (allow_http) : ses codes d’autorisation peuvent donc circuler en clair.
 application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’autorise donc personne.
 application-warning-unsent-group = Les membres du groupe { $group } peuvent ouvrir l’application, mais celle-ci n’est pas informée de leur appartenance à ce groupe. Si elle en a besoin, ajoutez "{ $group }" à send_groups.
-application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
+application-warning-previous-secret = L’ancien secret fonctionne encore. Il cessera de fonctionner 7 jours après la première utilisation du nouveau par l’application.
+    .ends = Le nouveau secret est utilisé. L’ancien secret fonctionne encore jusqu’au { $time }.
 application-warning-opened-path = La règle pour { $path } n’écarte pas toutes les personnes qu’elle devrait. Une règle moins stricte, placée plus haut dans la liste, correspond aux mêmes requêtes, et Postern l’applique donc à sa place. Placez la règle la plus précise en premier.
 application-warning-unreachable-claim = L’attribut personnalisé { $row } ne s’applique jamais, car une ligne précédente de même nom l’emporte. Placez en dernier la ligne destinée à tout le monde.
 

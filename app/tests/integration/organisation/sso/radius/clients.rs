@@ -1,5 +1,7 @@
 //! Which clients are answered: source addresses, secrets and the Message-Authenticator.
 
+use std::time::Duration;
+
 use postern_applications::InvalidField;
 use postern_management::ManagementRefusal;
 use postern_testing::radius::{
@@ -161,6 +163,26 @@ async fn previous_secret_works_until_it_is_removed() {
     assert_eq!(old.log_in_with(&phone).await, Silence);
     assert_eq!(new.send_unsigned(&old.right_request(&phone)).await, Reject);
     assert_eq!(new.log_in_with(&phone).await, Accept);
+}
+
+#[tokio::test]
+async fn previous_secret_ends_7_days_after_a_request_proves_the_new_one() {
+    const WEEK: Duration = Duration::from_hours(7 * 24);
+    let (ssh, _, phone) = ssh_and_ada().await;
+    let old = Client::legacy(&ssh.app).await;
+    let replaced = ssh.app.portal.organisation.management.applications().replace_secret("Legacy").await.done();
+    let new = old.with_secret(replaced.secret.expect("a secret").expose());
+
+    // A stranger could have sent this request, because it is not signed and has no code.
+    assert_eq!(new.send_unsigned(&new.request(ADA, "")).await, Challenge);
+    ssh.app.advance(WEEK);
+    assert_eq!(old.status().await, Accept);
+
+    assert_eq!(new.send_unsigned(&new.right_request(&phone)).await, Accept);
+    ssh.app.advance(WEEK.saturating_sub(STEP));
+    assert_eq!(old.status().await, Accept);
+    ssh.app.advance(STEP);
+    assert_eq!([old.status().await, new.status().await], [Silence, Accept]);
 }
 
 #[tokio::test]
