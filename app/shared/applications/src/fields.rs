@@ -98,7 +98,8 @@ pub struct ApplicationFields {
     pub backchannel_logout_uri: Option<String>,
     /// OpenID Connect: the algorithm that signs ID tokens, `RS256` (the default) or `ES256`.
     pub algorithm: Option<String>,
-    /// OpenID Connect: the scopes that the application always gets, even if it does not request them.
+    /// OpenID Connect: the scopes that the application always gets, even if it does not request them. Default:
+    /// those of `profile`, `email` and `groups` that are allowed.
     pub scopes: Option<Vec<String>>,
     /// OpenID Connect: the scopes that can be granted in addition to `openid`. An empty list allows only `openid`.
     /// Without `offline_access`, the application gets no refresh tokens. Default: all scopes.
@@ -196,7 +197,13 @@ impl ApplicationFields {
         let (level, upcoming_level) = self.levels(current, now, zone)?;
         let fields = Self { level: Some(level), ..self.clone() }.or(current.into());
         let connection = match &current.connection {
-            Connection::OpenId(openid) => Connection::OpenId(fields.changed_openid(openid)?),
+            Connection::OpenId(openid) => {
+                let mut changed = fields.changed_openid(openid)?;
+                if self.scopes.is_none() {
+                    changed.scopes = openid.scopes_within(&changed.allowed_scopes);
+                }
+                Connection::OpenId(changed)
+            }
             Connection::ReverseProxy(_) => Connection::ReverseProxy(fields.proxy()?),
             Connection::Radius(_) if upcoming_level.is_some() => return Err(InvalidField::RadiusLevel),
             Connection::Radius(radius) => {
@@ -353,7 +360,7 @@ impl ApplicationFields {
             let parse = |uri: &str| is_redirect_uri(uri, allows_http).then(|| uri.to_owned());
             list(uris.as_deref().unwrap_or_default(), MAX_ENTRIES, parse)
         };
-        let allowed_scopes = optional(self.allowed_scopes.as_deref(), scopes, InvalidField::AllowedScopes)?;
+        let allowed_scopes = self.allowed_scopes()?;
         let lifetime = |secs| Some(Duration::from_secs(secs)).filter(|it| REFRESH_LIFETIMES.contains(it));
 
         Ok(OpenIdConnection {
@@ -371,13 +378,24 @@ impl ApplicationFields {
             )?,
             algorithm: optional(non_blank(self.algorithm.as_ref()), Algorithm::from_name, InvalidField::Algorithm)?
                 .unwrap_or_default(),
-            scopes: optional(self.scopes.as_deref(), scopes, InvalidField::Scopes)?.unwrap_or_default(),
-            allowed_scopes: allowed_scopes.map_or_else(Scope::optional, |allowed| &allowed & &Scope::optional()),
+            scopes: optional(self.scopes.as_deref(), scopes, InvalidField::Scopes)?
+                .unwrap_or_else(|| &allowed_scopes & &Scope::identity()),
+            allowed_scopes,
             refresh_lifetime: optional(self.refresh_lifetime, lifetime, InvalidField::RefreshLifetime)?
                 .unwrap_or(DEFAULT_REFRESH_LIFETIME),
             allows_http,
             recipe: self.recipe.clone(),
         })
+    }
+
+    fn allowed_scopes(&self) -> Result<Scopes, InvalidField> {
+        let given = optional(self.allowed_scopes.as_deref(), scopes, InvalidField::AllowedScopes)?;
+        Ok(given.map_or_else(Scope::optional, |allowed| &allowed & &Scope::optional()))
+    }
+
+    /// Returns the [identity scopes](Scope::identity) that these fields allow, by name.
+    pub fn identity_scopes(&self) -> Vec<String> {
+        scope_names(&(&self.allowed_scopes().unwrap_or_default() & &Scope::identity()))
     }
 
     fn changed_openid(&self, current: &OpenIdConnection) -> Result<OpenIdConnection, InvalidField> {

@@ -11,7 +11,7 @@ use url::{Host, Position, Url};
 
 use crate::algorithm::Algorithm;
 use crate::recipe::RecipeChoice;
-use crate::scope::Scopes;
+use crate::scope::{Scope, Scopes};
 
 pub(super) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
 
@@ -78,6 +78,13 @@ impl OpenIdConnection {
     pub fn has_secret(&self, secret: &str) -> bool {
         let presented = SecretHash::of(secret);
         self.secret.iter().chain(&self.previous_secret).any(|hash| hash.0.ct_eq(&presented.0).into())
+    }
+
+    /// Returns the scopes that are always granted once the allowed scopes have changed to `allowed`. A scope that is
+    /// no longer allowed is left out, and an [identity scope](Scope::identity) that is newly allowed is added.
+    pub(super) fn scopes_within(&self, allowed: &Scopes) -> Scopes {
+        let kept = self.scopes.iter().copied().filter(|scope| scope.is_allowed_by(allowed));
+        kept.chain(&(allowed - &self.allowed_scopes) & &Scope::identity()).collect()
     }
 
     /// Returns the root URL of the first redirect URI that belongs to a web application.
@@ -213,7 +220,6 @@ fn is_private(host: &Host<&str>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scope::Scope;
 
     fn allows(secret: Option<&str>, registered: &str, uri: &str) -> bool {
         assert!(is_redirect_uri(registered, false), "{registered}");

@@ -40,6 +40,12 @@ impl Scope {
         Self::iter().filter(|scope| *scope != Self::OpenId).collect()
     }
 
+    /// Returns the scopes that say who a person is. They are granted without a request by default, because people can
+    /// edit the request. Without `groups`, for example, an application may let them keep a role that they have lost.
+    pub fn identity() -> Scopes {
+        Scopes::from([Self::Profile, Self::Email, Self::Groups])
+    }
+
     /// Returns whether this is `openid`, which is always allowed, or one of the `allowed` scopes.
     pub fn is_allowed_by(self, allowed: &Scopes) -> bool {
         self == Self::OpenId || allowed.contains(&self)

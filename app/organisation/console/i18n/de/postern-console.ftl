@@ -1318,6 +1318,7 @@ console-app-issuer = Aussteller (Issuer)
 console-app-discovery = Discovery-URL
 console-app-client-id = Client-ID
 console-app-scopes = Scopes
+    .new = Die Anwendung erfährt Namen, Benutzernamen, E-Mail-Adresse und Gruppen aller Personen, die sich bei ihr anmelden. Soll sie weniger erfahren, fügen Sie sie hinzu und wählen Sie dann in ihren Einstellungen erlaubte Scopes ab.
     .allowed = Erlaubte Scopes
     .allowed-hint = Wählen Sie die Scopes ab, die die Anwendung nicht braucht. Auch ihre bestehenden Tokens verlieren diese Scopes. Ohne offline_access erhält sie keine Refresh-Tokens.
     .granted = Immer gewährte Scopes

@@ -1320,6 +1320,7 @@ console-app-issuer = Issuer
 console-app-discovery = Discovery URL
 console-app-client-id = Client ID
 console-app-scopes = Scopes
+    .new = The application will learn the name, user name, email address and groups of everyone who signs in to it. To tell it less, add it, and then untick some of the allowed scopes on its Settings tab.
     .allowed = Allowed scopes
     .allowed-hint = Untick the scopes that the application does not need. Tokens that it already has lose those scopes too. If you untick offline_access, the application gets no refresh tokens.
     .granted = Always granted scopes

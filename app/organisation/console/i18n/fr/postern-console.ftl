@@ -1319,6 +1319,7 @@ console-app-issuer = Émetteur
 console-app-discovery = URL de découverte
 console-app-client-id = ID client
 console-app-scopes = Portées
+    .new = L’application connaîtra le nom, le nom d’utilisateur, l’adresse e-mail et les groupes de chaque personne qui s’y connecte. Pour lui en dire moins, ajoutez-la, puis décochez des portées autorisées dans ses paramètres.
     .allowed = Portées autorisées
     .allowed-hint = Décochez les portées dont l’application n’a pas besoin. Ses jetons existants les perdent aussi. Sans offline_access, elle ne reçoit aucun jeton d’actualisation.
     .granted = Portées toujours accordées

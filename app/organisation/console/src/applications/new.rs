@@ -201,6 +201,7 @@ pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         fields.collapsed_logout_uris(),
         kind,
         initial_fields(AddOpenid::PATH, groups),
+        hint_line(t!("console-app-scopes", "new")),
     )
         .into_any();
     form_view(frame, t!("console-app-openid"), add_form(AddOpenid::PATH, fields))

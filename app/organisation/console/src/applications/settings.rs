@@ -88,7 +88,8 @@ async fn change(
             post_logout_redirect_uris: Some(entries(&post_logout_redirect_uris)),
             backchannel_logout_uri: text(&backchannel_logout_uri),
             allowed_scopes: Some(allowed_scope),
-            scopes: Some(scope),
+            // If the admin has left these boxes alone, they follow the allowed scopes.
+            scopes: Some(scope).filter(|ticked| Some(ticked) != saved.settings.scopes.as_ref()),
             claims: Some(claims.text().lines().filter(|row| !row.trim().is_empty()).map(str::to_owned).collect()),
             refresh_lifetime: parse_lifetime(&refresh_lifetime)?,
             algorithm: text(&algorithm),

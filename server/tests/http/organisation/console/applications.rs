@@ -578,6 +578,24 @@ async fn redirect_uri_without_a_scheme_is_refused_in_the_words_of_the_form() {
 }
 
 #[tokio::test]
+async fn new_application_gets_the_identity_scopes_until_they_are_unticked_as_the_form_says() {
+    let (app, mut browser) = console().await;
+    let applications = app.services().organisation.management.applications();
+    let granted = async || applications.get("Wiki").await.expect("an application").application.settings.scopes;
+    let required = [("name", "Wiki"), ("redirect_uris", CALLBACK)];
+
+    let form = browser.open("/admin/applications/new/openid-connect").await;
+    assert_shows(&form, "will learn the name, user name, email address and groups");
+    browser.post(&form, ADD_OPENID, &required).await;
+    assert_eq!(granted().await.expect("a list"), ["profile", "email", "groups"]);
+
+    let ticked =
+        [("id", "Wiki"), ("allowed_scope", "email"), ("scope", "profile"), ("scope", "email"), ("scope", "groups")];
+    browser.post_form(CHANGE, &[&required[..], &ticked].concat()).await;
+    assert_eq!(granted().await.expect("a list"), ["email"]);
+}
+
+#[tokio::test]
 async fn values_of_a_new_application_include_the_scopes() {
     let (_app, mut browser) = console().await;
     let values = browser.post_form(ADD_OPENID, &[("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2")]).await;

@@ -62,7 +62,8 @@ pub async fn create_group(app: &TestApp, name: &str) {
     app.services().organisation.management.groups().create(&fields).await.expect("a new group");
 }
 
-/// Returns the settings of an application that admits every account at level 1.
+/// Returns the settings of an application that admits every account at level 1, and gets only the scopes that it asks
+/// for.
 pub fn settings(name: &str) -> ApplicationFields {
     ApplicationFields {
         name: Some(name.to_owned()),
@@ -70,6 +71,7 @@ pub fn settings(name: &str) -> ApplicationFields {
         post_logout_redirect_uris: Some(vec![SIGNED_OUT.to_owned()]),
         who: Some(vec!["everyone".to_owned()]),
         level: Some(1),
+        scopes: Some(Vec::new()),
         ..ApplicationFields::default()
     }
 }

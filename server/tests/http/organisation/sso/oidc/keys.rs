@@ -118,7 +118,7 @@ async fn trace_log_contains_no_token_or_secret() {
     let file = tempfile::NamedTempFile::new().expect("a file");
     let secret = "0123456789abcdefghijklmnopqrstuv";
     let table = format!(
-        "[[apps]]\nname = 'Wiki'\nclient_id = 'wiki'\nclient_secret = '{secret}'\nredirect_uris = ['{CALLBACK}']\nlevel = 1"
+        "[[apps]]\nname = 'Wiki'\nclient_id = 'wiki'\nclient_secret = '{secret}'\nredirect_uris = ['{CALLBACK}']\nlevel = 1\nwho = 'everyone'"
     );
     std::fs::write(file.path(), table).expect("written");
     let mut process = Process::start(&[("POSTERN_LOG", "trace"), ("POSTERN_CONFIG", &file.path().to_string_lossy())]);

@@ -3,6 +3,7 @@
 pub mod client;
 mod conformance;
 mod custom_claims;
+mod defaults;
 mod devices;
 mod holes;
 mod introspection;
