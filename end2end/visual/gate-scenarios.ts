@@ -13,6 +13,7 @@ export const RULES = `
 hosts = "calendar.postern.localhost"
 paths = "/admin"
 level = 2
+who = "everyone"
 
 [[rule]]
 hosts = "board.postern.localhost"
@@ -22,6 +23,7 @@ who = ["bob@example.org", "group:board"]
 [[rule]]
 hosts = ["calendar.postern.localhost", "*.apps.postern.localhost"]
 level = 1
+who = "everyone"
 
 [[rule]]
 hosts = "files.postern.localhost"

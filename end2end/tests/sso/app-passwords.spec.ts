@@ -4,7 +4,7 @@ import { ADA } from "../../pages/visitor.ts";
 
 const HOST = "calendar.postern.localhost";
 
-test.use({ rules: `[[rule]]\nhosts = "${HOST}"\nlevel = 1\n`, ignoreHTTPSErrors: true });
+test.use({ rules: `[[rule]]\nhosts = "${HOST}"\nlevel = 1\nwho = "everyone"\n`, ignoreHTTPSErrors: true });
 
 test("app password passes forward auth until it is removed", async ({ visitor, portal, request }) => {
   const { account, appPassword } = visitor;

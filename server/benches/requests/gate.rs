@@ -15,7 +15,7 @@ pub const PROTECTED_HOST: &str = "wiki.example.org";
 
 const PATH: &str = "/api/v1/forward-auth";
 const COOKIE_NAME: &str = "__Host-postern-gate";
-const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n";
+const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\nwho = 'everyone'\n";
 const PAGE: &str = "/page?a=b";
 const HEADERS: [(&str, &str); 4] = [
     ("x-forwarded-method", "GET"),

@@ -163,7 +163,7 @@ fn declare_applications(postern: &mut Postern, count: usize) {
     let table = |number| {
         let url = format!("https://app-{number}.example.org/");
         format!(
-            "[[apps]]\nname = 'App {number}'\nclient_id = 'app-{number}'\nurl = '{url}'\nredirect_uris = ['{url}']\npublic = true\n"
+            "[[apps]]\nname = 'App {number}'\nclient_id = 'app-{number}'\nurl = '{url}'\nredirect_uris = ['{url}']\npublic = true\nwho = 'everyone'\n"
         )
     };
     let path = postern.process.data_dir().join("postern.toml");

@@ -48,7 +48,7 @@ impl MeteredProcess {
             ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
             ("POSTERN_GATE_RULES_FILE", "gate.toml"),
         ]);
-        let rules = "[[rule]]\nhosts = \"wiki.example.org\"\nlevel = 1\n";
+        let rules = "[[rule]]\nhosts = \"wiki.example.org\"\nlevel = 1\nwho = 'everyone'\n";
         std::fs::write(process.data_dir().join("gate.toml"), rules).expect("a file");
         process.set_clock(START);
         process.start_again();

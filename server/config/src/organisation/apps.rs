@@ -8,7 +8,7 @@ use postern_identity::settings::parse::seconds;
 use postern_identity::settings::{ConfigErrors, ParseResult, expected};
 use toml::de::{DeTable, DeValue};
 
-use super::table::ValueReader;
+use super::table::{ValueReader, WHO_IS_REQUIRED};
 use crate::files::{TomlFile, read_secret};
 use crate::parse;
 
@@ -50,7 +50,7 @@ impl ConfiguredApps {
     }
 
     fn add(&mut self, values: &mut ValueReader<'_>, table: &DeTable<'_>, offset: usize) {
-        let mut fields = ApplicationFields { who: Some(vec!["everyone".to_owned()]), ..ApplicationFields::default() };
+        let mut fields = ApplicationFields::default();
         let earlier_errors = values.errors.0.len();
         let mut client_id = None;
         let mut secret = None;
@@ -101,6 +101,9 @@ impl ConfiguredApps {
         }
         if find("client_id").is_none() {
             values.error("apps.client_id", offset, "required");
+        }
+        if fields.who.is_none() {
+            values.error("apps.who", offset, WHO_IS_REQUIRED);
         }
         let Some(client_id) = client_id.filter(|_| values.errors.0.len() == earlier_errors) else { return };
 

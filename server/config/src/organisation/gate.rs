@@ -12,7 +12,7 @@ use postern_identity::settings::parse::duration_with_unit;
 use postern_identity::settings::{Field, ParseResult, Reader, expected, list, max_session_lifetime, optional, setting};
 use toml::de::{DeTable, DeValue};
 
-use super::table::{Value, ValueReader};
+use super::table::{Value, ValueReader, WHO_IS_REQUIRED};
 use crate::copy;
 use crate::files::TomlFile;
 use crate::origin::public_origin;
@@ -139,7 +139,7 @@ impl RulesParser<'_> {
         let mut level = None;
         let mut fresh = None;
         let mut allows_app_passwords = false;
-        let mut allowed_members = vec![Member::Everyone];
+        let mut members = None;
         let mut send_groups = None;
 
         for (key, value) in table {
@@ -151,7 +151,7 @@ impl RulesParser<'_> {
                 "allow" => is_public = self.values.scalar(key, value, parse::one_of([("public", ())])).is_some(),
                 "level" => level = self.values.scalar(key, value, parse::integer(1..=3)),
                 "fresh" => fresh = self.values.scalar(key, value, max_age(self.session_lifetime)),
-                "who" => allowed_members = self.values.list(key, value, member),
+                "who" => members = Some(self.values.list(key, value, member)),
                 "send_groups" => send_groups = Some(value),
                 "allow_app_passwords" => allows_app_passwords = self.values.boolean(key, value) == Some(true),
                 _ => {
@@ -178,11 +178,14 @@ impl RulesParser<'_> {
             }
             _ => {}
         }
+        if !has_key("allow") && !has_key("who") {
+            self.values.error("who", offset, WHO_IS_REQUIRED);
+        }
 
         if !is_public {
             rule.access = Access::Restricted(Requirement {
                 max_age: fresh,
-                members: allowed_members,
+                members: members?,
                 allows_app_passwords,
                 ..Requirement::level(level?)
             });

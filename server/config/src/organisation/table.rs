@@ -10,6 +10,10 @@ use crate::files::{TomlFile, decimal};
 
 pub(super) type Value<'a> = Spanned<DeValue<'a>>;
 
+/// The error for a table that does not say whom it admits.
+pub(super) const WHO_IS_REQUIRED: &str = "required; below this line, add the line who = [\"everyone\"] to admit every \
+                                          account, or a line such as who = [\"group:staff\"] to admit only some";
+
 /// Parses values, and reports every error with its line.
 pub(super) struct ValueReader<'a> {
     pub file: &'a TomlFile,

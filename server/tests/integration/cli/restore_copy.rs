@@ -78,7 +78,7 @@ async fn restore_names_its_store_when_it_refuses_and_when_it_succeeds() {
 async fn portal_with_forward_auth_rules_can_be_copied() {
     let mut postern = Postern::embedded().await.with_account().await;
     let rules = postern.process.data_dir().join("rules.toml");
-    std::fs::write(&rules, "[[rule]]\nhosts = ['wiki.example.org']\nlevel = 2").expect("a file");
+    std::fs::write(&rules, "[[rule]]\nhosts = ['wiki.example.org']\nlevel = 2\nwho = 'everyone'").expect("a file");
     postern.process.trust_test_as_proxy();
     postern.process.set("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org");
     postern.process.set("POSTERN_GATE_RULES_FILE", text(&rules));

@@ -91,10 +91,9 @@ async fn sighup_reloads_gate_rules_only_if_valid() {
 
     assert_eq!(status().await, 200);
 
-    let opens_admin =
-        "methods = 'GET'\nallow = 'public'\n[[rule]]\nhosts = 'a.example.org'\npaths = '/admin'\nlevel = 2";
+    let opens_admin = "methods = 'GET'\nallow = 'public'\n[[rule]]\nhosts = 'a.example.org'\npaths = '/admin'\nlevel = 2\nwho = 'everyone'";
     for (rule, logged) in [
-        ("level = 2", "reloaded"),
+        ("level = 2\nwho = 'everyone'", "reloaded"),
         ("allow = 'public'\npaths = '/*'", "looks like a pattern"),
         (opens_admin, "opens /admin"),
     ] {
@@ -120,7 +119,8 @@ async fn sighup_logs_a_shared_gate_cookie_and_an_application_that_admits_strange
     ]);
 
     let keys = "client_id = 'wiki'\nname = 'Wiki'\npublic = true\nredirect_uris = 'https://wiki.example.org/'";
-    std::fs::write(&file, format!("gate.cookie_domains = 'example.org'\n[[apps]]\n{keys}")).expect("written");
+    std::fs::write(&file, format!("gate.cookie_domains = 'example.org'\n[[apps]]\n{keys}\nwho = 'everyone'"))
+        .expect("written");
     send_signal("-HUP", process.pid());
 
     process.wait_for_line("every host in example.org receives a cookie");
@@ -133,7 +133,8 @@ async fn sighup_reloads_applications_only_if_valid() {
     let file = tempfile::NamedTempFile::new().expect("a file");
     let write = |client_id: &str| {
         let keys = "name = 'Wiki'\npublic = true\nredirect_uris = 'https://wiki.example.org/'";
-        std::fs::write(&file, format!("[[apps]]\nclient_id = '{client_id}'\n{keys}")).expect("written");
+        std::fs::write(&file, format!("[[apps]]\nclient_id = '{client_id}'\n{keys}\nwho = 'everyone'"))
+            .expect("written");
     };
 
     write("old");

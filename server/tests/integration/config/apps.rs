@@ -11,12 +11,13 @@ use super::{TestDir, assert_errors_match, load_file, variables};
 
 const SECRET: &str = "hunter2-0123456789abcdef0123456789";
 
-/// A valid application on lines 1 to 5.
+/// A valid application on lines 1 to 6.
 const WIKI: &str = "[[apps]]
 name = 'Wiki'
 client_id = 'wiki'
 redirect_uris = ['https://wiki.example.org/callback']
 public = true
+who = 'everyone'
 ";
 
 fn errors(text: &str) -> Vec<String> {
@@ -56,6 +57,7 @@ fn applications_are_loaded_with_defaults_or_all_keys() {
         ["public", "level", "fresh", "who", "algorithm", "refresh_lifetime"].map(|key| &defaults[key]),
         [&json!(true), &json!(2), &json!(null), &json!(["everyone"]), &json!("RS256"), &json!(30 * 86_400)]
     );
+    assert_eq!(defaults["scopes"], json!(["profile", "email", "groups"]));
     assert_eq!(forge.id, "forge");
 
     let texts = |texts: &[&str]| Some(texts.iter().map(ToString::to_string).collect());
@@ -93,7 +95,6 @@ fn invalid_value_is_reported_with_its_key_and_line() {
         ("level", "''", "from 1 to 3"),
         ("fresh", "'1s'", "from 30s to 30d"),
         ("who", "['staff']", "group:name"),
-        // These would otherwise admit everybody.
         ("who", "[]", "list is empty"),
         ("who", "''", "value is empty"),
         ("who", "[' ']", "value is empty"),
@@ -101,8 +102,9 @@ fn invalid_value_is_reported_with_its_key_and_line() {
         ("groups", "['staff']", "unknown key"),
         ("sign_up", "'closed'", "settings belong above"),
     ] {
-        let errors = errors(&format!("{WIKI}{key} = {value}"));
-        assert_errors_match(&errors, &[&[&format!("apps.{key} ("), "line 6)", expected]]);
+        let others = if key == "who" { WIKI.replace("who", "# who") } else { WIKI.to_owned() };
+        let errors = errors(&format!("{others}{key} = {value}"));
+        assert_errors_match(&errors, &[&[&format!("apps.{key} ("), "line 7)", expected]]);
     }
 }
 
@@ -113,6 +115,7 @@ fn missing_conflicting_or_malformed_parts_are_reported_with_their_line() {
     for (text, expected) in [
         (change("name = 'Wiki'", ""), ["apps.name (", "line 1)", "missing"]),
         (change("client_id = 'wiki'", ""), ["apps.client_id (", "line 1)", "required"]),
+        (change("who", "# who"), ["apps.who (", "line 1)", r#"add the line who = ["everyone"]"#]),
         (change("redirect_uris", "# "), ["apps.redirect_uris (", "line 1)", "missing"]),
         (change("'wiki'", "'the wiki'"), ["apps.client_id (", "line 3)", "got \"the wiki\""]),
         (change("https:", "http:"), ["apps.redirect_uris (", "line 4)", "http on localhost"]),
@@ -121,8 +124,8 @@ fn missing_conflicting_or_malformed_parts_are_reported_with_their_line() {
         (change("true", &format!("'no'\nclient_secret = '{SECRET}'")), ["apps.public (", "line 5)", "true or false"]),
         (change("public = true", "client_secret = 'hunter2'"), ["apps.client_secret (", "line 5)", "at least 32"]),
         (change("public = true", "client_secret_file = '/nowhere'"), ["_file (", "line 5)", "cannot read /nowhere"]),
-        (change("'Wiki'", "'Other'") + WIKI, ["apps (", "line 6)", "same client_id or name"]),
-        (change("'wiki'", "'other'").replace("Wiki", "WIKI") + WIKI, ["apps (", "line 6)", "same client_id or name"]),
+        (change("'Wiki'", "'Other'") + WIKI, ["apps (", "line 7)", "same client_id or name"]),
+        (change("'wiki'", "'other'").replace("Wiki", "WIKI") + WIKI, ["apps (", "line 7)", "same client_id or name"]),
         (change("[[apps]]", "[apps]"), ["apps (", "line 1)", "expected [[apps]]"]),
         ("apps = ['wiki']".to_owned(), ["apps (", "line 1)", "expected a table"]),
     ] {
@@ -172,14 +175,15 @@ fn file_with_a_client_secret_is_reported_if_others_can_read_it() {
     }
 }
 
-/// Returns a valid RADIUS application on lines 1 to 5.
+/// Returns a valid RADIUS application on lines 1 to 6.
 fn ssh() -> String {
     format!(
         "[[apps]]
         name = 'SSH'
         client_id = 'ssh'
         radius_clients = ['10.0.0.0/24']
-        client_secret = '{SECRET}'\n"
+        client_secret = '{SECRET}'
+        who = 'everyone'\n"
     )
 }
 
@@ -204,12 +208,12 @@ fn mistake_in_a_radius_application_is_reported_with_its_line() {
         (change("10.0.0.0/24", "10.0.0.5/24"), ["apps.radius_clients (", "line 4)", "IP addresses or ranges"]),
         (change(SECRET, "hunter2"), ["apps.client_secret (", "line 5)", "at least 32"]),
         (change("client_secret", "public = true #"), ["apps (", "line 1)", "client_secret and client_secret_file"]),
-        (ssh() + "radius_groups = 'vlan'", ["apps.radius_groups (", "line 6)", "“class” or “filter-id”"]),
-        (ssh() + "send_groups = ['it=']", ["apps.send_groups (", "line 6)", "it=admin"]),
-        (ssh() + "level = 3", ["apps.level (", "line 6)", "always has level 2"]),
-        (ssh() + "require_message_authenticator = 'no'", ["_authenticator (", "line 6)", "true or false"]),
-        (ssh() + "redirect_uris = ['https://example.org/']", ["apps.redirect_uris (", "line 6)", "invalid"]),
-        (other + &ssh(), ["apps.radius_clients (", "line 9)", "same address or range"]),
+        (ssh() + "radius_groups = 'vlan'", ["apps.radius_groups (", "line 7)", "“class” or “filter-id”"]),
+        (ssh() + "send_groups = ['it=']", ["apps.send_groups (", "line 7)", "it=admin"]),
+        (ssh() + "level = 3", ["apps.level (", "line 7)", "always has level 2"]),
+        (ssh() + "require_message_authenticator = 'no'", ["_authenticator (", "line 7)", "true or false"]),
+        (ssh() + "redirect_uris = ['https://example.org/']", ["apps.redirect_uris (", "line 7)", "invalid"]),
+        (other + &ssh(), ["apps.radius_clients (", "line 10)", "same address or range"]),
     ] {
         assert_errors_match(&errors(&text), &[&expected]);
     }

@@ -87,11 +87,12 @@ fn all_rule_errors_are_reported_with_line_numbers() {
 
     let errors = load_errors(&variables(&settings(&file.to_string_lossy())));
 
-    let expected: [&[&str]; 17] = [
+    let expected: [&[&str]; 21] = [
         &["hosts", "line 2)", "expected a host", "got \"https://a.example.org\""],
         &["paths", "line 3)", "expected a normalised path", "got \"admin\""],
         &["paths", "line 3)", "expected a normalised path", "got \"/a/../b\""],
         &["level", "line 4)", "from 1 to 3, got \"4\""],
+        &["who", "line 1)", "required"],
         &["hosts", "line 6)", "is empty"],
         &["methods", "line 7)", "expected an HTTP method", "got \"get\""],
         &["allow", "line 8)", "expected public", "got \"all\""],
@@ -101,41 +102,58 @@ fn all_rule_errors_are_reported_with_line_numbers() {
         &["hosts", "line 10)", "required"],
         &["fresh", "line 12)", "expected a duration", "got \"10\""],
         &["path", "line 13)", "unknown key"],
+        &["who", "line 10)", "required"],
         &["allow", "line 14)", "or level is required"],
+        &["who", "line 14)", "required"],
         &["fresh", "line 18)", "expected a duration", "got \"1d\""],
         &["level", "line 16)", "required"],
+        &["who", "line 16)", "required"],
         &["rules", "line 19)", "expected [[rule]]"],
     ];
     assert_errors_match(&errors, &expected);
 }
 
 #[test]
+fn rule_without_who_is_refused_with_the_line_to_add_and_no_other_error() {
+    let dir = TestDir::new();
+    let rule = "[[rule]]\nhosts = 'wiki.example.org'\n";
+    let rules = format!("{rule}level = 3\nwho = 'group:contractors'\n{rule}level = 2\n");
+    let line = r#"who = ["everyone"]"#;
+
+    let errors = load_errors(&variables(&settings(&dir.file("gate.toml", &rules).to_string_lossy())));
+
+    assert_errors_match(&errors, &[&["who (", "line 5)", line]]);
+    assert!(load(&settings(&dir.file("gate.toml", &(rules + line)).to_string_lossy())).is_ok());
+}
+
+#[test]
 fn unreachable_rule_is_rejected() {
     let dir = TestDir::new();
-    let rules = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n[[rule]]\nhosts = \"a.example.org\"\npaths = \"/admin\"\nlevel = 3\n";
+    let rules = "[[rule]]\nhosts = '*.example.org'\nlevel = 1\nwho = 'everyone'\n\
+                 [[rule]]\nhosts = 'a.example.org'\npaths = '/admin'\nlevel = 3\nwho = 'everyone'\n";
     let file = dir.file("gate.toml", rules);
     let errors = load_errors(&variables(&settings(&file.to_string_lossy())));
-    assert!(errors.len() == 1 && errors[0].starts_with("rule 2 (") && errors[0].contains("line 4)"), "{errors:#?}");
+    assert!(errors.len() == 1 && errors[0].starts_with("rule 2 (") && errors[0].contains("line 5)"), "{errors:#?}");
     assert!(errors[0].contains("earlier rule 1 covers everything"), "{errors:#?}");
 }
 
 #[test]
 fn order_that_opens_a_path_is_rejected_with_both_rules() {
     let dir = TestDir::new();
-    let other = "[[rule]]\nhosts = 'example.net'\nlevel = 1\n";
+    let other = "[[rule]]\nhosts = 'example.net'\nlevel = 1\nwho = 'everyone'\n";
     let reading = "[[rule]]\nhosts = '*.example.org'\nmethods = 'GET'\nallow = 'public'\n";
-    let admin = "[[rule]]\nhosts = ['a.example.org', 'b.example.org']\npaths = '/admin'\nlevel = 2\n";
+    let admin = "[[rule]]\nhosts = ['a.example.org', 'b.example.org']\npaths = '/admin'\nlevel = 2\nwho = 'everyone'\n";
     let file = |rules: [&str; 3]| dir.file("gate.toml", &rules.concat()).to_string_lossy().into_owned();
 
     let errors = load_errors(&variables(&settings(&file([other, reading, admin]))));
-    assert_errors_match(&errors, &[&["rule 3 (", "line 8)", "earlier rule 2 opens /admin"]]);
+    assert_errors_match(&errors, &[&["rule 3 (", "line 9)", "earlier rule 2 opens /admin"]]);
     assert!(load(&settings(&file([other, admin, reading]))).is_ok());
 }
 
 #[test]
 fn invalid_gate_settings_are_rejected() {
     let dir = TestDir::new();
-    let rules = "[[rule]]\nhosts = [\"a.example.net\", \"b.example.org\"]\nlevel = 1\n\
+    let rules = "[[rule]]\nhosts = [\"a.example.net\", \"b.example.org\"]\nlevel = 1\nwho = 'everyone'\n\
                  [[rule]]\nhosts = \"c.example.com\"\nallow = \"public\"\n";
     let file = dir.file("gate.toml", rules);
     let file = file.to_string_lossy();
@@ -167,7 +185,7 @@ fn invalid_gate_settings_are_rejected() {
 fn host_has_one_valid_list_of_sent_groups() {
     let dir = TestDir::new();
     let file = |first: &str, second: &str| {
-        let rule = "[[rule]]\nhosts = 'wiki.example.org'\nlevel = 2";
+        let rule = "[[rule]]\nhosts = 'wiki.example.org'\nlevel = 2\nwho = 'everyone'";
         let text = format!("{rule}\nsend_groups = '{first}'\npaths = '/a'\n{rule}\nsend_groups = '{second}'");
         dir.file("gate.toml", &text).to_string_lossy().into_owned()
     };
@@ -179,6 +197,6 @@ fn host_has_one_valid_list_of_sent_groups() {
         [("staff=admin", "another list for wiki.example.org"), ("it=a,b", "must not contain a comma")]
     {
         let errors = load_errors(&variables(&settings(&file("it=admin", second))));
-        assert_errors_match(&errors, &[&["send_groups", "line 9", reason]]);
+        assert_errors_match(&errors, &[&["send_groups", "line 11", reason]]);
     }
 }

@@ -39,10 +39,12 @@ allow = "public"
 hosts = ["wiki.example.org", "public.example.org"]
 paths = "/admin"
 level = 3
+who = "everyone"
 
 [[rule]]
 hosts = "wiki.example.org"
 level = 1
+who = "everyone"
 
 [[rule]]
 hosts = "public.example.org"
@@ -51,6 +53,7 @@ allow = "public"
 [[rule]]
 hosts = ["shop.example.net", "blog.example.org"]
 level = 1
+who = "everyone"
 "#;
 
 /// Returns stored applications that are equivalent to [`RULES`].

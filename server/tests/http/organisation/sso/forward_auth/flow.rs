@@ -30,23 +30,28 @@ paths = "/settings"
 methods = "POST"
 level = 2
 fresh = "10m"
+who = "everyone"
 
 [[rule]]
 hosts = "wiki.example.org"
 level = 1
+who = "everyone"
 
 [[rule]]
 hosts = "code.example.org"
 level = 2
 fresh = "10m"
+who = "everyone"
 
 [[rule]]
 hosts = "root.example.org"
 level = 3
+who = "everyone"
 
 [[rule]]
 hosts = "shop.example.net"
 level = 1
+who = "everyone"
 
 [[rule]]
 hosts = "books.example.org"
