@@ -87,7 +87,15 @@ test("sign-out that an application asks for locks the vault in another tab", asy
   // The application has another origin than the portal. Only the address of its pages matters here.
   const application = `${portal.origin.replace("localhost", "127.0.0.1")}/healthz`;
   const uris = ["--redirect-uri", application, "--post-logout-redirect-uri", application];
-  const { client_id = "", client_secret = "" } = portal.apps("add", "Notes", "--level", "1", ...uris);
+  const { client_id = "", client_secret = "" } = portal.apps(
+    "add",
+    "Notes",
+    "--who",
+    "everyone",
+    "--level",
+    "1",
+    ...uris,
+  );
   await signIn(browser, portal.origin);
   await browser.waitForText("Your account has been created.");
 

@@ -127,7 +127,14 @@ test("Dovecot opens a mailbox only for its owner's token of this application, wh
   const redirectUri = `${client.origin}/index.php/login/oauth`;
   portal.accounts("group", "add", ADA, "staff");
   const mail = client.registerRecipe("dovecot", "--group", "staff");
-  const { client_id = "", client_secret = "" } = portal.apps("add", "Wiki", "--redirect-uri", redirectUri);
+  const { client_id = "", client_secret = "" } = portal.apps(
+    "add",
+    "Wiki",
+    "--who",
+    "everyone",
+    "--redirect-uri",
+    redirectUri,
+  );
   const port = await startServers(client, mail.blocks);
   const xoauth2 = (user: string, token: string) =>
     authenticate(port, "XOAUTH2", `user=${user}\x01auth=Bearer ${token}\x01\x01`);

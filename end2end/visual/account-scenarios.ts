@@ -45,7 +45,7 @@ export const accountScenarios: Record<string, Scenario> = {
   async "application that uses RADIUS"(visitor, checkpoint, portal) {
     const { account, page } = visitor;
     const tile = page.getByRole("link", { name: "Office VPN" });
-    portal.apps("add", "Office VPN", "--radius-client", "192.0.2.7");
+    portal.apps("add", "Office VPN", "--who", "everyone", "--radius-client", "192.0.2.7");
     await visitor.signInByEmail();
     await account.open();
     await checkpoint("account-radius-needs-app");

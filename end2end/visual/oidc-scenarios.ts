@@ -32,7 +32,16 @@ async function redeem(portal: Postern, client_id: string, redirect_uri: string, 
 export const oidcScenarios: Record<string, Scenario> = {
   async "registered application"(visitor, checkpoint, portal) {
     const { account, page } = visitor;
-    const { client_id = "" } = portal.apps("add", "Wiki", "--redirect-uri", CALLBACK, "--level", "1");
+    const { client_id = "" } = portal.apps(
+      "add",
+      "Wiki",
+      "--who",
+      "everyone",
+      "--redirect-uri",
+      CALLBACK,
+      "--level",
+      "1",
+    );
     await visitor.signInByEmail();
     await visitor.at(authorizationPath({ client_id, redirect_uri: `${CALLBACK}/` })).open();
     await checkpoint("oidc-bad-request");
@@ -44,7 +53,7 @@ export const oidcScenarios: Record<string, Scenario> = {
   async devices(visitor, checkpoint, portal) {
     const { account, page } = visitor;
     const register = (name: string, uri: string) =>
-      portal.apps("add", name, "--redirect-uri", uri, "--public", "--level", "1").client_id ?? "";
+      portal.apps("add", name, "--who", "everyone", "--redirect-uri", uri, "--public", "--level", "1").client_id ?? "";
     const wiki = { client_id: register("Wiki", CALLBACK), redirect_uri: CALLBACK, ...PKCE };
     const terminal = {
       client_id: register("Terminal", LOOPBACK),

@@ -23,7 +23,16 @@ test.use({
 
 /** Registers an application of level 3, and returns a function that opens it without any further question. */
 function addPhotos(portal: Postern) {
-  const { client_id = "" } = portal.apps("add", "Photos", "--redirect-uri", `${PHOTOS}/callback`, "--level", "3");
+  const { client_id = "" } = portal.apps(
+    "add",
+    "Photos",
+    "--who",
+    "everyone",
+    "--redirect-uri",
+    `${PHOTOS}/callback`,
+    "--level",
+    "3",
+  );
   const query = { client_id, redirect_uri: `${PHOTOS}/callback`, response_type: "code", scope: "openid" };
 
   return async ({ page }: Visitor) => {

@@ -97,7 +97,14 @@ test("add an application with OpenID Connect", { tag: "@slow" }, async ({ adminC
 });
 
 test("replace a client secret without a failed sign-in", { tag: "@slow" }, async ({ adminConsole: admin }) => {
-  const { client_id = "", client_secret = "" } = admin.company.portal.apps("add", "Forge", "--redirect-uri", CALLBACK);
+  const { client_id = "", client_secret = "" } = admin.company.portal.apps(
+    "add",
+    "Forge",
+    "--who",
+    "everyone",
+    "--redirect-uri",
+    CALLBACK,
+  );
   const signInWith = (secret: string) => signIn(admin, client_id, secret);
 
   await admin.task(async () => {

@@ -368,7 +368,7 @@ withMachine(
     await new SetupPage(page, new Monitor(origin)).complete(link, "Jonas Berg", "jonas@gmail.com");
     const redirect_uri = `http://${wiki.address}/callback`;
     const { client_id, client_secret } = JSON.parse(
-      await machine.run(`sudo postern-admin apps add Wiki --redirect-uri ${redirect_uri} --json`),
+      await machine.run(`sudo postern-admin apps add Wiki --who everyone --redirect-uri ${redirect_uri} --json`),
     );
 
     await page.goto(`${origin}/admin/people/invite`);

@@ -91,7 +91,18 @@ class Notes {
 
   /** Registers the application on two hosts of a domain. */
   add(domain: string) {
-    this.portal.apps("add", "Notes", "--host", `notes.${domain}`, "--host", `api.${domain}`, "--level", "1");
+    this.portal.apps(
+      "add",
+      "Notes",
+      "--who",
+      "everyone",
+      "--host",
+      `notes.${domain}`,
+      "--host",
+      `api.${domain}`,
+      "--level",
+      "1",
+    );
   }
 
   async signIn(page: Page, url: string) {
@@ -202,8 +213,8 @@ for (const [Kind, program, configure] of [
     });
 
     test("a frame shows another application that was never opened", async ({ page, notes }) => {
-      notes.portal.apps("add", "Notes", "--host", `notes.${DOMAIN}`, "--level", "1");
-      notes.portal.apps("add", "API", "--host", `api.${DOMAIN}`, "--level", "1");
+      notes.portal.apps("add", "Notes", "--who", "everyone", "--host", `notes.${DOMAIN}`, "--level", "1");
+      notes.portal.apps("add", "API", "--who", "everyone", "--host", `api.${DOMAIN}`, "--level", "1");
       await notes.signIn(page, notes.url(`notes.${DOMAIN}`));
 
       await page.setContent(`<iframe src="${notes.url(`api.${DOMAIN}`, "/api/me")}"></iframe>`);

@@ -32,7 +32,7 @@ export const overviewScenarios: Record<string, ConsoleScenario> = {
   async "overview after a year"(adminConsole, checkpoint) {
     const { portal } = adminConsole.company;
     adminConsole.inviteMany();
-    portal.apps("add", "Forge", "--redirect-uri", "https://forge.example.org/callback");
+    portal.apps("add", "Forge", "--who", "everyone", "--redirect-uri", "https://forge.example.org/callback");
     portal.apps("new-secret", "Forge");
     portal.apps("rotate-keys", "--drop-old");
     portal.clock.advance(366 * DAY_SECONDS);

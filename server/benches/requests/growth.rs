@@ -85,7 +85,8 @@ async fn start_with_applications(store: StoreKind, count: usize) -> (Deployment,
     let mut browser = gate::sign_in(postern, &portal.mail, NEW_ACCOUNT).await;
     let other_hosts = (1..count).map(|number| format!("app-{number}.example.org"));
     for host in other_hosts.chain([gate::PROTECTED_HOST.to_owned()]) {
-        let mut command = postern.command(&["apps", "add", &host, "--host", &host, "--level", "1"]);
+        let mut command =
+            postern.command(&["apps", "add", &host, "--who", "everyone", "--host", &host, "--level", "1"]);
         let output = command.output().expect("the binary is built");
         assert!(output.status.success(), "{output:?}");
     }
@@ -97,7 +98,7 @@ async fn start_with_applications(store: StoreKind, count: usize) -> (Deployment,
 pub fn configure_applications(postern: &mut Process) {
     let table = |id: &str| {
         format!(
-            "[[apps]]\nname = '{id}'\nclient_id = '{id}'\nredirect_uris = ['{REDIRECT_URI}']\npublic = true\nlevel = 1\n"
+            "[[apps]]\nname = '{id}'\nclient_id = '{id}'\nredirect_uris = ['{REDIRECT_URI}']\npublic = true\nlevel = 1\nwho = 'everyone'\n"
         )
     };
     let path = postern.data_dir().join("postern.toml");

@@ -73,7 +73,17 @@ pub struct Application {
 
 impl Application {
     fn register(postern: &Process, name: &str) -> Self {
-        let mut command = postern.command(&["apps", "add", name, "--redirect-uri", REDIRECT_URI, "--public", "--json"]);
+        let mut command = postern.command(&[
+            "apps",
+            "add",
+            name,
+            "--who",
+            "everyone",
+            "--redirect-uri",
+            REDIRECT_URI,
+            "--public",
+            "--json",
+        ]);
         let output = command.output().expect("the binary is built").stdout;
         Self { portal_host: postern.origin().replace("http://", ""), client_id: field(&output, "client_id") }
     }

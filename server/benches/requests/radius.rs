@@ -97,7 +97,16 @@ impl Bench {
         let portal = setup.start(1).await;
         // Send one request first. Once the server has answered it, the server also accepts commands.
         portal.server.run_load(vec![Benchmark::first_visit(&portal.process)], 1).await;
-        let mut add = portal.process.command(&["apps", "add", "SSH", "--radius-client", "127.0.0.1", "--json"]);
+        let mut add = portal.process.command(&[
+            "apps",
+            "add",
+            "SSH",
+            "--who",
+            "everyone",
+            "--radius-client",
+            "127.0.0.1",
+            "--json",
+        ]);
         let output = add.output().expect("the binary is built").stdout;
         let credentials: Value = serde_json::from_slice(&output).expect("JSON");
         let secret = credentials["secret"].as_str().expect("a secret").to_owned();

@@ -18,15 +18,15 @@ use crate::examples;
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AppsCommand {
-    /// Adds an application. Every account may open it, unless it is a shared account or you give --group or --who
+    /// Adds an application. Say who may open it with --group or --who
     #[command(group = ArgGroup::new("connection").args(["recipe", "hosts", "redirect_uris", "radius_clients", "totp_secret"]).required(true))]
     #[command(
-        override_usage = "postern apps add <NAME> [OPTIONS]\n       <--recipe|--host|--redirect-uri|--radius-client|--totp-secret-file>"
+        override_usage = "postern apps add <NAME> <--group|--who> [OPTIONS]\n       <--recipe|--host|--redirect-uri|--radius-client|--totp-secret-file>"
     )]
     #[command(after_help = examples(&[
-        "apps add Cloud --recipe nextcloud --url cloud.example.org --admin ada",
+        "apps add Cloud --recipe nextcloud --url cloud.example.org --group it",
         "apps add Wiki --host wiki.example.org --group staff",
-        "apps add Forge --redirect-uri https://forge.example.org/callback",
+        "apps add Forge --redirect-uri https://git.example.org/cb --group it",
         "apps add SSH --radius-client 10.0.0.0/24 --group it",
         "apps add Registrar --totp-secret-file secret.txt --group it",
     ]))]
@@ -71,12 +71,12 @@ pub enum AppsCommand {
     },
     /// Changes an application's settings
     ///
-    /// The values that you give for a repeatable option replace the whole existing list. To remove a setting, give it
-    /// an empty value ('').
+    /// The values that you give for a repeatable option are the whole new list. If they leave out an entry that the
+    /// application has, the command needs --replace. To remove a setting, give it an empty value ('').
     #[command(after_help = examples(&["apps update Wiki --level 3 --from 2027-03-22 --dry-run"]))]
     Update {
         #[command(flatten)]
-        application: App,
+        application: Confirmed<App>,
         /// Gives the application a new name
         #[arg(long, value_name = "NAME")]
         rename: Option<String>,
@@ -86,13 +86,18 @@ pub enum AppsCommand {
         /// Lists the people whom the change would affect, without changing anything
         #[arg(long)]
         dry_run: bool,
+        /// Removes the entries of a list that you do not repeat, such as other groups or path rules
+        #[arg(long)]
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        replace: bool,
         #[command(flatten)]
         settings: Box<AppSettings>,
     },
     /// Permanently deletes an application, and revokes its tokens
     #[command(after_help = examples(&["apps remove Wiki"]))]
     Remove(Confirmed<App>),
-    /// Creates and prints a new secret for an application. The previous secret keeps working until you remove it
+    /// Creates and prints a new secret for an application. The previous secret stops working 7 days after the new one
+    /// is first used
     #[command(after_help = examples(&["apps new-secret Forge"]))]
     NewSecret(App),
     /// Removes the secret that `new-secret` has replaced, so that it stops working
@@ -162,7 +167,8 @@ pub struct AppSettings {
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     #[arg(hide_possible_values = true, help_heading = "OpenID Connect")]
     allow_http: Option<bool>,
-    /// A scope that the application gets even if it does not ask for it. Can be repeated
+    /// A scope that the application gets even if it does not ask for it. A new application also gets profile, email
+    /// and groups. Can be repeated
     #[arg(long = "scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     scopes: Vec<String>,
     /// Limits the application to the scopes that you list, plus openid. An empty value ('') allows only openid. Can be
@@ -171,7 +177,7 @@ pub struct AppSettings {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     allowed_scopes: Vec<String>,
     /// A claim to send, to everyone or for the members of a group. For each name, the first that fits wins. Can be
-    /// repeated, and replaces all saved claims
+    /// repeated
     #[arg(long = "claim", value_name = "[GROUP:]NAME=JSON", help_heading = "OpenID Connect")]
     claims: Vec<String>,
     /// How long a refresh token stays valid after its last use. A new application has 30d
@@ -198,7 +204,7 @@ pub struct AppSettings {
     allow_missing_message_authenticator: Option<bool>,
     /// A file with another site's TOTP secret, as a key or an otpauth:// link. Use - for standard input
     #[arg(long = "totp-secret-file", value_name = "FILE", value_parser = read_secret, help_heading = "Shared account")]
-    totp_secret: Option<Secret<String>>,
+    pub(super) totp_secret: Option<Secret<String>>,
 }
 
 impl From<AppSettings> for ApplicationFields {

@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use postern_applications::{ApplicationFields, SentGroups, Source, Warning};
+use postern_core::shell;
 use postern_management::{
     AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
     ConnectionKind, GroupView, RefusalView,
@@ -174,6 +175,20 @@ pub fn credentials(credentials: &ApplicationCredentials, radius_address: Option<
     format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n{steps}{notes}")
 }
 
+/// Says what a new OpenID Connect application can learn with these identity scopes, and how to narrow that.
+pub fn disclosure(name: &str, scopes: &[String]) -> String {
+    if scopes.is_empty() {
+        return String::new();
+    }
+    lines([
+        format!("The application can learn this about everyone who signs in to it: {}.", list(scopes)),
+        format!(
+            "To tell it less, run `postern apps update {} --replace` with an --allowed-scope for each scope it needs.",
+            shell::quote(name)
+        ),
+    ])
+}
+
 pub fn groups(groups: &[GroupView]) -> String {
     let row = |group: &GroupView| {
         let description = group.description.as_deref().unwrap_or_default();
@@ -196,7 +211,7 @@ fn warnings(warnings: &[Warning]) -> String {
 
 /// Returns an application's settings for display, with each account ID in the access rules replaced by that account's
 /// email address.
-fn with_addresses(application: &ApplicationView) -> ApplicationFields {
+pub fn with_addresses(application: &ApplicationView) -> ApplicationFields {
     let mut settings = application.settings.clone();
     for entry in settings.who_entries_mut() {
         if let Some(address) = application.address_of(entry) {

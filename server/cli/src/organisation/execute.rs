@@ -11,6 +11,7 @@ use postern_applications::{ApplicationFields, RecipeChoice, SharedCode};
 use postern_core::metrics::best_effort;
 use postern_core::model::{GroupName, Secret};
 use postern_management::Result;
+use postern_management::recipes::Recipe;
 use postern_management::{
     ApplicationAdmins, ApplicationCredentials, GroupFields, HardwareTokenView, Management, ManagementError,
     ManagementRefusal, ReviewFormat,
@@ -23,7 +24,7 @@ use tokio::sync::mpsc::Sender;
 use super::apps::{AppsCommand, GroupsCommand};
 use super::arguments::{AccountsCommand, GateCommand, GroupCommand, HardwareTokensCommand, RoleCommand};
 use super::request::Request;
-use super::{apps_text, directory, recipes};
+use super::{apps_text, directory, dropped_entries, recipes};
 use crate::reply::{CommandError, Output, Reply, load_all, send_chunks};
 use crate::text::{self, sanitize, table};
 
@@ -35,6 +36,12 @@ this portal already has an administrator. Use one of these commands instead:
   postern accounts recovery-link ACCOUNT              lets them add a new passkey
   postern accounts approve-key ACCOUNT APPROVAL_CODE  makes it a console passkey
   postern accounts role grant ACCOUNT administrator   appoints another administrator";
+
+const WHO_IS_REQUIRED: &str = "\
+say who may open the application. Add one of these options:
+  --group staff           the members of a group
+  --who ada@example.org   one person
+  --who everyone          every account, including guests from outside";
 
 /// The services that the organisation's commands use.
 pub struct OrganisationServices {
@@ -106,23 +113,27 @@ async fn apps(
     command: AppsCommand,
     radius_address: Option<SocketAddr>,
     replies: &Sender<Reply>,
-) -> Result<Output> {
+) -> Result<Output, CommandError> {
     let service = admin.applications();
     let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
 
     Ok(match command {
         AppsCommand::Add { name, recipe, admin: account, public, settings } => {
             let mut fields =
-                ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
+                ApplicationFields { name: Some(name.clone()), public: public.then_some(true), ..(*settings).into() };
             fields.recipe = recipe.map(|id| RecipeChoice::new(id, fields.url.take()));
-            if fields.totp_secret.is_none() {
-                fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
+            if fields.who.is_none() && fields.totp_secret.is_none() {
+                return Err(CommandError::Refused { code: "who-is-required", message: WHO_IS_REQUIRED.to_owned() });
             }
+            add_default_scopes(&mut fields);
 
             let administrators = account.map(ApplicationAdmins::Account);
             let added = service.register_with(&fields, administrators.as_ref()).await?;
             match &fields.totp_secret {
                 Some(secret) => with_set_up_code(admin, &added.id, secret, Output::new(&added, apps_text::notes)).await,
+                None if added.client_id.is_some() => {
+                    Output::new(&added, |it| credentials(it) + &apps_text::disclosure(&name, &fields.identity_scopes()))
+                }
                 None => Output::new(&added, credentials),
             }
         }
@@ -140,12 +151,14 @@ async fn apps(
             let chunks = admin.access_review().export(application.as_deref(), format).await?;
             send_chunks(chunks, replies).await?
         }
-        AppsCommand::Update { application, rename, from, dry_run, settings } => {
+        AppsCommand::Update { application, rename, from, dry_run, replace, settings } => {
             let fields = ApplicationFields { name: rename, level_from: from, ..(*settings).into() };
-            let change = if dry_run {
-                service.preview_change(&application.name, &fields).await?
-            } else {
-                service.change(&application.name, &fields).await?
+            let name = &application.target.name;
+            let checked = if replace { None } else { dropped_entries::check(&service, name, &fields, dry_run).await? };
+            let change = match checked {
+                _ if dry_run => service.preview_change(name, &fields).await?,
+                Some(version) => service.change_version(name, &version, &fields).await?,
+                None => service.change(name, &fields).await?,
             };
             let output = Output::new(&change, apps_text::change);
             match fields.totp_secret.filter(|_| !dry_run) {
@@ -167,6 +180,15 @@ async fn apps(
             })
         }
     })
+}
+
+/// Makes `--scope` add to the scopes that a new application would get without that option.
+fn add_default_scopes(fields: &mut ApplicationFields) {
+    let recipe = fields.recipe.as_ref().and_then(|choice| Recipe::find(&choice.id));
+    let defaults = recipe.and_then(|it| it.client.scopes.clone()).unwrap_or_else(|| fields.identity_scopes());
+    if let Some(given) = fields.scopes.as_mut().filter(|given| !given.is_empty()) {
+        given.extend(defaults);
+    }
 }
 
 /// Adds the current code of the shared account `id`. Its secret is saved by now, so a failure only leaves the code out.

@@ -8,6 +8,7 @@ mod apps_text;
 mod arguments;
 mod directory;
 mod doctor;
+mod dropped_entries;
 mod execute;
 mod recipes;
 mod request;
@@ -48,7 +49,7 @@ pub enum Command {
     #[command(after_help = examples(&["hardware-tokens import delivery.pskc"]))]
     HardwareTokens(CommandArgs<HardwareTokensCommand>),
     /// Manages applications and who may open them
-    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
+    #[command(after_help = examples(&["apps add Wiki --host wiki.example.org --group staff"]))]
     Apps(CommandArgs<AppsCommand>),
     /// Explains why forward auth allows or denies a request
     #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]

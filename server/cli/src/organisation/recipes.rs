@@ -43,8 +43,8 @@ pub(super) fn steps(
                  group becomes an administrator too."
         ));
     } else if let Some(role) = admin_role {
-        // If the recipe has a role for ordinary users, include it in the suggested command. `apps update` replaces the
-        // whole `--send-group` list, so that role would otherwise be lost.
+        // If the recipe has a role for ordinary users, include it in the suggested command. `apps update` takes the
+        // whole `--send-group` list.
         let others = user_role.as_ref().map_or_default(|name| format!(" --send-group '*={name}'"));
         paragraphs.push(format!(
             "To choose the application's administrators, use `apps update` with --send-group GROUP={role}{others}"

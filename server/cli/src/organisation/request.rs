@@ -59,10 +59,21 @@ impl Request {
     pub(super) fn confirmation(&self) -> Option<Confirmation> {
         let (effect, target) = match self {
             Self::Apps(AppsCommand::Remove(Confirmed { target, yes: false })) => (
-                "To admit nobody for now, run `postern apps update NAME --who ''` instead, and check its path \
-                 rules.\n\
+                "To admit nobody for now, run `postern apps update NAME --who '' --replace` instead, and check \
+                 its path rules.\n\
                  This command deletes the application with its rules and secrets, and revokes its tokens and app \
                  passwords.",
+                target.name.clone(),
+            ),
+            Self::Apps(AppsCommand::Update {
+                application: Confirmed { target, yes: false },
+                dry_run: false,
+                settings,
+                ..
+            }) if settings.totp_secret.is_some() => (
+                "To keep a copy of the current secret, first run `postern apps show NAME --totp-secret`.\n\
+                 This command replaces the TOTP secret of the shared account. If the site does not know the new \
+                 secret, nobody can sign in there.",
                 target.name.clone(),
             ),
             Self::Groups(GroupsCommand::Delete(Confirmed { target, yes: false })) => (

@@ -7,7 +7,9 @@ const URI: &str = "https://wiki.example.org/callback";
 
 async fn exercise(mut postern: Postern, is_running: bool) {
     let file = tempfile::NamedTempFile::new().expect("a file");
-    let forge = format!("[[apps]]\nname = 'Forge'\nclient_id = 'forge'\npublic = true\nredirect_uris = '{URI}'");
+    let forge = format!(
+        "[[apps]]\nwho = 'everyone'\nname = 'Forge'\nclient_id = 'forge'\npublic = true\nredirect_uris = '{URI}'"
+    );
     std::fs::write(&file, forge).expect("written");
     postern.process.set("POSTERN_CONFIG", &file.path().to_string_lossy());
     let postern = postern.with_account().await;
@@ -27,10 +29,10 @@ async fn exercise(mut postern: Postern, is_running: bool) {
         json(&format!("apps add Wiki --redirect-uri {URI} --level 3 --group staff --who @example.net --fresh 10m"));
     let [client_id, secret] = ["client_id", "client_secret"].map(|name| wiki[name].as_str().expect(name));
     assert_eq!(wiki["issuer"], postern.process.origin());
-    expect(&format!("apps add Chat --redirect-uri {URI}"), 0, "client_secret:  ");
-    expect("apps add Phone --redirect-uri app.example:/callback --public", 0, "must use PKCE");
-    expect(&format!("apps add WIKI --redirect-uri {URI}"), 1, "name");
-    expect("apps add Other --redirect-uri http://example.org/ --json", 1, r#"{"error":"#);
+    expect(&format!("apps add Chat --who everyone --redirect-uri {URI}"), 0, "client_secret:  ");
+    expect("apps add Phone --who everyone --redirect-uri app.example:/callback --public", 0, "must use PKCE");
+    expect(&format!("apps add WIKI --who everyone --redirect-uri {URI}"), 1, "name");
+    expect("apps add Other --who everyone --redirect-uri http://example.org/ --json", 1, r#"{"error":"#);
     expect(&format!("apps add Other --redirect-uri {URI} --who staff"), 1, "group:name");
     expect("apps add Other", 2, "--redirect-uri");
 

@@ -49,7 +49,7 @@ async fn doctor_names_level_3_without_groups_where_sign_up_is_self_service() {
     let postern = Postern::embedded().await.with_account().await;
 
     assert_eq!(postern.run(&["groups", "create", "finance"], &[], &[]).0, 0);
-    for (name, who) in [("Payroll", &[][..]), ("Treasury", &["--group", "finance"])] {
+    for (name, who) in [("Payroll", &["--who", "everyone"][..]), ("Treasury", &["--group", "finance"])] {
         let add = ["apps", "add", name, "--redirect-uri", "https://app.example.org/callback", "--level", "3"];
         assert_eq!(postern.run(&[&add, who].concat(), &[], &[]).0, 0);
     }
@@ -65,6 +65,7 @@ async fn doctor_names_level_3_without_groups_where_sign_up_is_self_service() {
         [[rule]]
         hosts = ["wiki.example.org"]
         level = 2
+        who = ["everyone"]
     "#;
     std::fs::write(&rules, text).expect("a rules file");
     let output = |sign_up| {

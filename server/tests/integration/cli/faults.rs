@@ -584,7 +584,7 @@ async fn portal_is_closed_after_its_first_start(check: Check) {
 async fn anybody_can_reach_level_3(check: Check) {
     let postern = start_healthy(installation(&[("POSTERN_SIGN_UP", "example.org")]).await, check).await;
 
-    succeed(&postern, "apps add Payroll --redirect-uri https://app.example.org/callback --level 3");
+    succeed(&postern, "apps add Payroll --who everyone --redirect-uri https://app.example.org/callback --level 3");
     expect(&postern, check, Advice).await;
 }
 

@@ -3,6 +3,7 @@
 mod accounts;
 mod api_keys;
 mod apps;
+mod apps_defaults;
 mod audit;
 pub mod backup;
 mod backup_alert;

@@ -32,11 +32,11 @@ fn findings(postern: &Postern, unset: &[&str]) -> Vec<String> {
 #[tokio::test]
 async fn application_is_added_shown_listed_and_changed() {
     let postern = portal().await;
-    let add = "apps add SSH --radius-client 192.0.2.7 --radius-client 10.0.0.0/24";
+    let add = "apps add SSH --who everyone --radius-client 192.0.2.7 --radius-client 10.0.0.0/24";
     expect(&postern, add, 0, &["port: 1812 (UDP) secret: ", "cannot be shown again"]);
     let settings = ["connection RADIUS", "level 2", "192.0.2.7/32", "10.0.0.0/24", "Message-Authenticator required"];
     expect(&postern, "apps show SSH", 0, &settings);
-    expect(&postern, "apps update SSH --radius-client 2001:db8::/64", 0, &["Saved."]);
+    expect(&postern, "apps update SSH --radius-client 2001:db8::/64 --replace", 0, &["Saved."]);
     expect(&postern, "apps list", 0, &["SSH - 2 everyone store 2001:db8::/64"]);
 }
 
@@ -44,11 +44,11 @@ async fn application_is_added_shown_listed_and_changed() {
 async fn mistake_is_refused_with_the_reason() {
     let postern = portal().await;
 
-    expect(&postern, "apps add SSH --radius-client 192.0.2.7", 0, &[]);
-    expect(&postern, "apps add VPN --radius-client 192.0.2.7", 1, &["radius_clients", "SSH"]);
-    expect(&postern, "apps add VPN --radius-client vpn.example.org", 1, &["radius_clients"]);
-    expect(&postern, "apps add VPN --radius-client 192.0.2.8 --host vpn.example.org", 2, &["--host"]);
-    expect(&postern, "apps add VPN --radius-client 192.0.2.8 --public", 2, &["--public"]);
+    expect(&postern, "apps add SSH --who everyone --radius-client 192.0.2.7", 0, &[]);
+    expect(&postern, "apps add VPN --who everyone --radius-client 192.0.2.7", 1, &["radius_clients", "SSH"]);
+    expect(&postern, "apps add VPN --who everyone --radius-client vpn.example.org", 1, &["radius_clients"]);
+    expect(&postern, "apps add VPN --who everyone --radius-client 192.0.2.8 --host vpn.example.org", 2, &["--host"]);
+    expect(&postern, "apps add VPN --who everyone --radius-client 192.0.2.8 --public", 2, &["--public"]);
     expect(&postern, "apps update SSH --level 3", 1, &["always has level 2"]);
     expect(&postern, "apps update SSH --radius-client ''", 1, &["radius_clients"]);
 }
@@ -56,7 +56,7 @@ async fn mistake_is_refused_with_the_reason() {
 #[tokio::test]
 async fn secret_is_replaced_and_never_shown_again() {
     let postern = portal().await;
-    let first = secret(&postern, "apps add SSH --radius-client 192.0.2.7");
+    let first = secret(&postern, "apps add SSH --who everyone --radius-client 192.0.2.7");
     let second = secret(&postern, "apps new-secret SSH");
 
     assert_ne!(first, second);
@@ -90,7 +90,7 @@ async fn doctor_reports_an_application_without_a_listener() {
     // Configure a mail server so that this is not a demo, because a demo needs no RADIUS listener.
     postern.process.set("POSTERN_SMTP_URL", "smtp://127.0.0.1:1");
     postern.process.set("POSTERN_MAIL_FROM", "mfa@example.org");
-    expect(&postern, "apps add SSH --radius-client 192.0.2.7", 0, &[]);
+    expect(&postern, "apps add SSH --who everyone --radius-client 192.0.2.7", 0, &[]);
     let found = findings(&postern, &["POSTERN_RADIUS_ADDRESS"]);
     assert!(found.iter().any(|line| line.starts_with("PROBLEM") && line.contains("radius.address")), "{found:?}");
 }
@@ -100,7 +100,7 @@ async fn locked_application_is_shown_and_diagnosed_until_the_account_is_unblocke
     const LONGER_THAN_ANY_BACKOFF_SECS: usize = 20 * 60;
     let mut postern = portal().await;
     postern.process.set("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0");
-    let secret = secret(&postern, "apps add SSH --radius-client 127.0.0.1");
+    let secret = secret(&postern, "apps add SSH --who everyone --radius-client 127.0.0.1");
     let postern = postern.running();
     let client = RadiusClient::connect(postern.process.radius(), &secret).await;
     for now in (SystemClock.now().unix_secs()..).step_by(LONGER_THAN_ANY_BACKOFF_SECS).take(FAILURES_FOR_LOCKOUT) {
@@ -128,7 +128,7 @@ async fn locked_application_is_shown_and_diagnosed_until_the_account_is_unblocke
 #[tokio::test]
 async fn groups_are_sent_once_an_attribute_is_chosen() {
     let postern = portal().await;
-    expect(&postern, "apps add VPN --radius-client 192.0.2.7 --send-group *=user", 0, &[]);
+    expect(&postern, "apps add VPN --who everyone --radius-client 192.0.2.7 --send-group *=user", 0, &[]);
 
     expect(&postern, "apps show VPN", 0, &["groups sent none"]);
     expect(&postern, "apps update VPN --radius-groups class", 0, &["groups sent *=user", "group attribute class"]);

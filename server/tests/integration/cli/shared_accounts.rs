@@ -44,6 +44,18 @@ async fn secret_is_read_as_editors_save_it_or_refused_with_the_reason() {
     piped(&postern, "apps add Registrar --totp-secret-file -", b"MFRGGZDFMZTWQ2LK");
     let link = format!("\u{feff}otpauth://totp/a?secret={SECRET}&digits=8\r\n");
     let utf_16: Vec<u8> = link.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    piped(&postern, "apps update Registrar --totp-secret-file -", &utf_16);
+    piped(&postern, "apps update Registrar --totp-secret-file - --yes", &utf_16);
     expect(&postern, "apps show Registrar --totp-secret", 0, &[SECRET, "digits=8"]);
+}
+
+#[tokio::test]
+async fn secret_is_not_replaced_without_a_confirmation() {
+    let postern = Postern::embedded().await;
+    piped(&postern, "apps add Registrar --totp-secret-file -", SECRET.as_bytes());
+
+    let refused = piped(&postern, "apps update Registrar --totp-secret-file -", b"MFRGGZDFMZTWQ2LK");
+    assert!(refused.contains("replaces the TOTP secret") && refused.contains("add --yes"), "{refused}");
+    let dry_run = piped(&postern, "apps update Registrar --totp-secret-file - --dry-run", b"MFRGGZDFMZTWQ2LK");
+    assert!(dry_run.contains("This was a dry run"), "{dry_run}");
+    expect(&postern, "apps show Registrar --totp-secret", 0, &[SECRET]);
 }

@@ -74,7 +74,16 @@ mod slow {
         let mut postern = Postern::redis().with_account().await;
         postern.process.set("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0");
         let mut postern = postern.running();
-        let mut add = postern.process.command(&["apps", "add", "SSH", "--radius-client", "127.0.0.1", "--json"]);
+        let mut add = postern.process.command(&[
+            "apps",
+            "add",
+            "SSH",
+            "--who",
+            "everyone",
+            "--radius-client",
+            "127.0.0.1",
+            "--json",
+        ]);
         let application = add.output().expect("the binary is built");
         let application: Value = serde_json::from_slice(&application.stdout).expect("JSON");
         let secret = application["secret"].as_str().expect("a secret");

@@ -71,7 +71,8 @@ async fn listener_is_off_by_default() {
 #[tokio::test]
 async fn binary_logs_its_wildcard_address_and_responds_on_it() {
     let mut process = Process::start(&[("POSTERN_RADIUS_ADDRESS", "0.0.0.0:0")]);
-    let mut add = process.command(&["apps", "add", "SSH", "--radius-client", "127.0.0.1", "--json"]);
+    let mut add =
+        process.command(&["apps", "add", "SSH", "--who", "everyone", "--radius-client", "127.0.0.1", "--json"]);
     let output = add.output().expect("the binary is built");
     let credentials: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
 

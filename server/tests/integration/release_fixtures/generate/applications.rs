@@ -19,16 +19,18 @@ impl History {
         self.portal.run(&["groups", "create", "finance"]);
         let [totp, hotp] = ["totp", "hotp"].map(address);
 
+        let everyone = ["--who", "everyone"];
         let claims = ["--claim", "finance:quota=100", "--claim", "quota=5", "--claim", r#"rights={"upload":true}"#];
-        let wiki = self.add_application("Wiki", &[&["--redirect-uri", REDIRECT_URI, "--level", "1"], &claims]);
+        let wiki =
+            self.add_application("Wiki", &[&["--redirect-uri", REDIRECT_URI, "--level", "1"], &everyone, &claims]);
         self.manifest["application"] = credentials(&wiki);
         self.organisation["custom_claims"][&totp] = json!({ "quota": 100, "rights": { "upload": true } });
         self.organisation["custom_claims"][&hotp] = json!({ "quota": 5, "rights": { "upload": true } });
 
-        let chat = self.add_application("Chat", &[&["--redirect-uri", "https://chat.example.org/callback"]]);
+        let chat = self.add_application("Chat", &[&["--redirect-uri", "https://chat.example.org/callback"], &everyone]);
         self.organisation["removed_application"] = credentials(&chat);
         self.manifest["radius_secret"] =
-            self.add_application("SSH", &[&["--radius-client", "127.0.0.1"]])["secret"].take();
+            self.add_application("SSH", &[&["--radius-client", "127.0.0.1"], &everyone])["secret"].take();
     }
 
     /// Adds the applications that have a rule. A rule can name only an account that exists.

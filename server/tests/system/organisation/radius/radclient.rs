@@ -6,7 +6,7 @@ use super::program::run;
 use super::server::RadiusServer;
 
 async fn portal() -> RadiusServer {
-    RadiusServer::start("apps add Router --radius-client 127.0.0.1").await
+    RadiusServer::start("apps add Router --who everyone --radius-client 127.0.0.1").await
 }
 
 /// Sends a signed request of a `kind`, asserts the type of its response, and returns the response's attributes.
