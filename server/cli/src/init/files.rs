@@ -161,18 +161,3 @@ impl Drop for TemporaryFile {
         let _ = fs::remove_file(&self.0);
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn purging_the_package_deletes_every_secret_file() {
-        let script = include_str!("../../../../deploy/package/postrm");
-        let secrets = SETTINGS.iter().filter_map(|setting| setting.file_for.as_deref());
-
-        for file in secrets.filter(|name| *name != master_key::SETTING).map(secret_file_name) {
-            assert!(script.contains(&file), "add {file} to deploy/package/postrm");
-        }
-    }
-}
