@@ -30,9 +30,13 @@ RUN ldd usr/bin/postern | grep -o '/[^ ]*' | xargs -I {} install -D {} .{} \
 FROM scratch
 COPY --from=build /image /
 COPY --from=build --chown=65532:65532 /data /data
+# The Compose files mount volumes here too. An empty volume gets the owner of its folder.
+COPY --from=build --chown=65532:65532 /data /etc/postern
+COPY --from=build --chown=65532:65532 /data /backups
 USER postern
 ENV POSTERN_ADDRESS=0.0.0.0:3000 POSTERN_DATA_DIR=/data
-# `postern init` writes postern.toml to the working directory, where the other commands look for it.
+# Unless POSTERN_CONFIG is set, `postern init` writes postern.toml to the working directory, where the other commands
+# look for it.
 WORKDIR /data
 VOLUME /data
 EXPOSE 3000

@@ -198,7 +198,7 @@ dev-down: ## Stops the containers of dev-up, and keeps the accounts and sessions
 	$(DEV_COMPOSE) down
 
 staging-up: image ## Starts two instances with Redis and Caddy in containers, see deploy/compose/staging
-	$(call step,staging-up,docker compose --project-directory deploy/compose/staging up --detach --wait)
+	$(call step,staging-up,docker volume create postern-staging_backups && docker compose --project-directory deploy/compose/staging up --detach --wait)
 
 test-deploy: setup-test-deploy ## Runs the package, the image and the Compose files, and tests monitoring; needs root
 	$(call step,release binary,$(BUILD_RELEASE))

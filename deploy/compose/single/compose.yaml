@@ -1,22 +1,26 @@
 # Runs Postern in one container, which uses ports 80 and 443 and handles HTTPS itself. If this machine already has a
 # reverse proxy, use the Compose file "behind-proxy" instead.
-# Configure Postern, start it, and print the link that creates the first administrator:
+# Create the volumes, configure Postern, start it, and print the link that creates the first administrator:
+#   docker volume create postern_config && docker volume create postern_backups
 #   docker compose run --rm postern init
 #   docker compose up --detach --wait
 #   docker compose exec postern postern setup-link
-# The volume holds the configuration, the master key, the store and the backups. Keep a copy of the configuration and
-# the master key somewhere safe:
-#   for file in master.key postern.toml smtp-url; do docker compose cp postern:/data/$file .; done
+# Keep a copy of the configuration, which includes the master key, somewhere safe:
+#   docker compose cp postern:/etc/postern/. config
+# If you already have a portal whose master key is in /data, do not run `init`. Follow "Move from a single volume" in
+# docs/operate/install-with-compose.md instead.
 name: postern
 
 services:
   postern:
     image: ${POSTERN_IMAGE:-postern}
     environment:
+      POSTERN_CONFIG: /etc/postern/postern.toml
+      POSTERN_BACKUP_DIR: /backups
       # The plain HTTP listener, which redirects to HTTPS and answers ACME challenges.
       POSTERN_TLS_REDIRECT_ADDRESS: 0.0.0.0:8080
     ports: ["443:3000", "80:8080"]
-    volumes: ["data:/data"]
+    volumes: ["config:/etc/postern", "data:/data", "backups:/backups"]
     healthcheck: { test: [CMD, postern, health], interval: 10s, timeout: 5s, start_period: 60s }
     # When Postern stops, it waits up to 10 seconds for requests in progress, and then up to 10 seconds for emails.
     stop_grace_period: 30s
@@ -27,3 +31,6 @@ services:
 
 volumes:
   data:
+  # These two are external, so that `docker compose down --volumes` does not delete them together with the store.
+  config: { external: true, name: "${COMPOSE_PROJECT_NAME}_config" }
+  backups: { external: true, name: "${COMPOSE_PROJECT_NAME}_backups" }

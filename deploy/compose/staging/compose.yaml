@@ -1,7 +1,8 @@
 # A production-like setup on one machine: two instances, Redis, and Caddy with Let's Encrypt certificates.
-# Create .env and the secrets:
+# Create .env, the secrets and the volume for backups:
 #   cp .env.example .env
 #   sudo ./make-secrets
+#   docker volume create postern-staging_backups
 # Fill in .env and, as root, secrets/smtp-url. Then start, and print the link that creates the first administrator:
 #   docker compose up --detach --wait
 #   docker compose exec postern-1 postern setup-link
@@ -10,12 +11,13 @@
 # If it does migrate the store, stop both instances first:
 #   docker compose stop postern-1 postern-2 && docker compose run --rm postern-1 upgrade && docker compose up --detach --wait
 # As root, keep a copy of .env and `secrets`. Regularly copy the backups too, and store them apart from the secrets:
-#   docker compose cp postern-1:/data/backups .
+#   docker compose cp postern-1:/backups .
 # To restore on a new machine, put .env, `secrets` and `backups` in this folder, and run:
 #   sudo ./make-secrets
+#   docker volume create postern-staging_backups
 #   docker compose create
-#   tar --create --owner 65532 --mode go= backups | docker compose cp - postern-1:/data
-#   docker compose run --rm postern-1 restore /data/backups
+#   tar --create --owner 65532 --mode go= --directory backups . | docker compose cp - postern-1:/backups
+#   docker compose run --rm postern-1 restore /backups
 # Then continue at step 3 of "Steps" in docs/operate/restore.md. Wherever that guide says `sudo postern-admin`, use
 # `docker compose run --rm postern-1`.
 # Caddy needs no rate limits: Postern limits attempts, emails, CPU-intensive work and connections itself.
@@ -54,13 +56,13 @@ x-postern: &postern
   stop_grace_period: 30s
 
 services:
-  # This instance also writes backups to its volume.
+  # This instance also writes the backups.
   postern-1:
     <<: *postern
     environment:
       <<: *environment
-      POSTERN_BACKUP_DIR: /data/backups
-    volumes: ["postern-1:/data"]
+      POSTERN_BACKUP_DIR: /backups
+    volumes: ["postern-1:/data", "backups:/backups"]
 
   postern-2:
     <<: *postern
@@ -110,6 +112,8 @@ volumes:
   postern-2:
   redis:
   caddy:
+  # This one is external, so that `docker compose down --volumes` does not delete it together with the store.
+  backups: { external: true, name: "${COMPOSE_PROJECT_NAME}_backups" }
 
 secrets:
   master-key: { file: secrets/master-key }

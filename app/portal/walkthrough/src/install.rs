@@ -39,6 +39,7 @@ fn package_section() -> AnyView {
 
 fn compose_section() -> AnyView {
     let run = with_code(&t!("install-compose", "run", file = SLOT), "deploy/compose/single/compose.yaml");
+    let create_volumes = "docker volume create postern_config && docker volume create postern_backups";
     view! {
         <section class="card" id="compose">
             <h2>{t!("install-compose")}</h2>
@@ -46,6 +47,7 @@ fn compose_section() -> AnyView {
             <div>{command_line("docker build --tag postern .")}</div>
             <p>{run}</p>
             <ol class="steps">
+                {step(create_volumes, t!("install-step-volumes"))}
                 {step("docker compose run --rm postern init", t!("install-step-init"))}
                 {step("docker compose up --detach --wait", t!("install-step-start"))}
                 {step("docker compose exec postern postern setup-link", t!("install-step-link"))}

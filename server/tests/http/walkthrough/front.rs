@@ -137,7 +137,7 @@ async fn install_page_commands_match_the_installation_guides() {
     let page = app.browser().get("/install").await;
     let guides = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/operate");
 
-    for (section, count, file) in [("#package", 4, "install.md"), ("#compose", 4, "install-with-compose.md")] {
+    for (section, count, file) in [("#package", 4, "install.md"), ("#compose", 5, "install-with-compose.md")] {
         let guide = fs::read_to_string(guides.join(file)).expect("a guide");
         let commands = page.texts(&format!("{section} .command"));
         assert_eq!(commands.len(), count, "{section}");

@@ -472,6 +472,7 @@ install-compose = Mit Docker Compose
     .build = Bauen Sie das Image in diesem Checkout.
     .run = Führen Sie dann diese Befehle im Ordner von { $file } aus.
 install-step-install = Installiert Postern und seinen Dienst.
+install-step-volumes = Legt die Volumes für den Hauptschlüssel und die Sicherungen an.
 install-step-init = Fragt nach Organisation, Adresse, Mailserver und TLS und schreibt die Konfiguration.
 install-step-start = Startet Postern.
 install-step-link = Gibt einen Link aus. Öffnen Sie ihn innerhalb von 30 Minuten, um den ersten Administrator anzulegen.

@@ -475,6 +475,7 @@ install-compose = With Docker Compose
     .build = Build the image in this checkout.
     .run = Then run these commands in the folder of { $file }.
 install-step-install = Installs Postern and its service.
+install-step-volumes = Creates the volumes for the master key and the backups.
 install-step-init = Asks about your organisation, address, mail server and TLS, and writes the configuration.
 install-step-start = Starts Postern.
 install-step-link = Prints a link. Open it within 30 minutes to create the first administrator.

@@ -472,6 +472,7 @@ install-compose = Avec Docker Compose
     .build = Construisez l’image dans ce dépôt.
     .run = Exécutez ensuite ces commandes dans le dossier de { $file }.
 install-step-install = Installe Postern et son service.
+install-step-volumes = Crée les volumes pour la clé principale et les sauvegardes.
 install-step-init = Demande votre organisation, l’adresse, le serveur de messagerie et le mode TLS, puis écrit la configuration.
 install-step-start = Démarre Postern.
 install-step-link = Affiche un lien. Ouvrez-le dans les 30 minutes pour créer le premier administrateur.
