@@ -71,6 +71,9 @@ impl Output {
     }
 }
 
+/// The message of the [`Failure`] for an unknown API key.
+pub(crate) const NO_SUCH_API_KEY: &str = "there is no such API key";
+
 /// The error message for a failed request.
 #[derive(Debug, Serialize, Deserialize, thiserror::Error)]
 #[error("{0}")]
@@ -131,7 +134,7 @@ impl From<UseCaseError<MfaApiRefusal>> for CommandError {
             UseCaseError::Refused(refusal) => refusal,
         };
         let message = match &refusal {
-            MfaApiRefusal::UnknownApiKey => "there is no such API key".to_owned(),
+            MfaApiRefusal::UnknownApiKey => NO_SUCH_API_KEY.to_owned(),
             MfaApiRefusal::RotationUnfinished => {
                 "a rotation to this key is unfinished; finish it with `api-keys rotate`. If the rotation comes from \
                  a stranger's key, and only then, delete that key with its remaining users instead"
@@ -147,9 +150,10 @@ impl From<UseCaseError<MfaApiRefusal>> for CommandError {
             MfaApiRefusal::Shared(Refusal::AccountDisabled) => {
                 "the owner's account is disabled: enable it, or choose another owner".to_owned()
             }
-            MfaApiRefusal::InvalidCredentials | MfaApiRefusal::HandedOver | MfaApiRefusal::TooManyApiKeys => {
-                refusal.to_string()
-            }
+            MfaApiRefusal::InvalidCredentials
+            | MfaApiRefusal::HandedOver
+            | MfaApiRefusal::TooManyApiKeys
+            | MfaApiRefusal::AlreadyImported => refusal.to_string(),
             other => format!("refused: {}", other.code()),
         };
         Self::Refused { code: refusal.code(), message }

@@ -49,6 +49,12 @@ pub enum MfaApiRefusal {
         /// The first eight characters of the API key that the users came from.
         prefix: String,
     },
+    /// Users may have been imported into this API key before, and the operator has not asked to import again.
+    #[error(
+        "users may already have been imported into this API key, and importing them again would bring back those who \
+         have been deleted since. To import anyway, add --again"
+    )]
+    AlreadyImported,
     /// An administrator has handed the API key over to a new owner, but the former owner still knows its secret.
     /// Knowing the secret is therefore not enough to disable the key, or to rotate it to someone else's key.
     #[error(
@@ -150,7 +156,7 @@ impl ToProblem for MfaApiRefusal {
             Self::Shared(refusal) => return refusal.to_problem(),
             Self::InvalidCredentials | Self::HandedOver => problems::WRONG_API_CREDENTIALS,
             Self::UnknownApiKey => problems::NO_API_KEY,
-            Self::AlreadyActivated | Self::SecretReplaced => problems::ALREADY_ACTIVATED,
+            Self::AlreadyActivated | Self::SecretReplaced | Self::AlreadyImported => problems::ALREADY_ACTIVATED,
             Self::GatewayRequired => problems::GATEWAY,
             Self::TooManyApiKeys => problems::TOO_MANY_API_KEYS,
             Self::RotatedElsewhere | Self::RotationUnfinished | Self::NeededForRecovery { .. } => {

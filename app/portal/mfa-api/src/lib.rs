@@ -57,7 +57,8 @@ pub use login::{Login, LoginKind, LoginParams};
 pub use ownership::Ownership;
 pub use passkeys::{CeremonyParams, CredentialId, Passkeys, RegisteredPasskey};
 pub use portable::{
-    Export, ImportSummary, PortableApiKey, PortableKeys, PortableTotp, PortableUser, SkippedItem, merge_users,
+    Export, ImportOptions, ImportSummary, PortableApiKey, PortableKeys, PortableTotp, PortableUser, SkippedItem,
+    merge_users,
 };
 pub use records::AuthenticatedKey;
 pub use recovery::{AddedFactor, AdminRotation, Review};

@@ -132,6 +132,17 @@ impl Export {
     }
 }
 
+/// How a batch of users is imported. The default is a first import that has only this batch.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct ImportOptions {
+    /// Whether to check the users without storing anything.
+    pub is_dry_run: bool,
+    /// Whether to import even if an earlier import has finished.
+    pub may_repeat: bool,
+    /// Whether another batch follows, so that this one does not finish the import.
+    pub has_more_batches: bool,
+}
+
 /// The result of an import.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ImportSummary {
@@ -203,12 +214,13 @@ impl MfaApi {
     /// - The errors of [`begin_export`](Self::begin_export).
     /// - `UnknownApiKey` if `credentials` match no active key and `api_key` is `None`.
     /// - `AccountDisabled` or `TooManyApiKeys` if the owner cannot have a new key.
+    /// - `AlreadyImported` if an earlier import may have finished, unless `options` allow a repetition.
     pub async fn import(
         &self,
         credentials: ApiCredentials<'_>,
         api_key: Option<&PortableApiKey>,
         users: Vec<PortableUser>,
-        dry_run: bool,
+        ImportOptions { is_dry_run: dry_run, may_repeat, has_more_batches }: ImportOptions,
         actor: &Actor,
     ) -> Result<ImportSummary> {
         let authenticated = match self.verify_enabled(Network::LOCAL, credentials).await? {
@@ -218,6 +230,11 @@ impl MfaApi {
             }
         };
 
+        if !authenticated.api_key.allows_first_import && !may_repeat {
+            return Err(MfaApiRefusal::AlreadyImported.into());
+        }
+
+        let finishes_import = !dry_run && !has_more_batches && !users.is_empty();
         let (users, left_out) = merge_users(users);
         let mut total = ImportSummary { left_out, ..ImportSummary::default() };
         let mut users = users.into_iter();
@@ -243,6 +260,13 @@ impl MfaApi {
             total += batch;
         }
 
+        if finishes_import {
+            let finish = |api_key: &mut ApiKeyRecord| {
+                api_key.allows_first_import = false;
+                Ok(())
+            };
+            authenticated.slot.update(finish).await?;
+        }
         Ok(total)
     }
 

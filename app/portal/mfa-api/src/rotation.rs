@@ -234,7 +234,8 @@ async fn begin(
         .await
 }
 
-/// Copies the name and the options of `source` to `target`, except where `target` has already set them.
+/// Copies the name and the options of `source` to `target`, except where `target` has already set them. An import into
+/// `source` counts as one into `target`.
 pub(super) fn inherit_settings(source: &ApiKeyRecord, target: &mut ApiKeyRecord) {
     if target.name.is_none() {
         target.name.clone_from(&source.name);
@@ -242,6 +243,7 @@ pub(super) fn inherit_settings(source: &ApiKeyRecord, target: &mut ApiKeyRecord)
     if target.options == ApiKeyOptions::default() {
         target.options = source.options;
     }
+    target.allows_first_import &= source.allows_first_import;
 }
 
 /// Adds an audit event and alert emails about a key rotation to the transaction. The owners of both API keys get an

@@ -3,12 +3,18 @@
 use postern_core::factor::passkey::{Bytes, PortablePasskey};
 use postern_core::model::{PasskeyError, Refusal, SubjectId};
 use postern_identity::audit::Actor;
-use postern_mfa_api::{ImportSummary, MfaApiRefusal, PortableApiKey, PortableKeys, PortableUser, Result};
+use postern_mfa_api::{
+    ImportOptions, ImportSummary, MfaApiRefusal, PortableApiKey, PortableKeys, PortableUser, Result,
+};
 use postern_testing::{Authenticator, U2fToken};
 use serde_json::json;
 
 use crate::harness::{ResultExt, TestApp};
 use crate::mfa_api::setup::{ADA, MINUTE, SHOP, SharedRefusal, TestApiKey, TotpUser};
+
+const FIRST: ImportOptions = ImportOptions { is_dry_run: false, may_repeat: false, has_more_batches: false };
+const AGAIN: ImportOptions = ImportOptions { may_repeat: true, ..FIRST };
+const DRY_RUN: ImportOptions = ImportOptions { is_dry_run: true, ..FIRST };
 
 /// An API key with one TOTP, one WebAuthn and one U2F user, plus its exported data.
 struct ExportedApiKey {
@@ -39,10 +45,10 @@ impl ExportedApiKey {
         Self { service, phone, key: (key_user, key), token: (token_user, token), api_key, users }
     }
 
-    async fn import_into(&self, app: &TestApp, is_dry_run: bool) -> Result<ImportSummary> {
+    async fn import_into(&self, app: &TestApp, options: ImportOptions) -> Result<ImportSummary> {
         app.portal
             .mfa_api
-            .import(self.service.pair(), Some(&self.api_key), self.users.clone(), is_dry_run, &Actor::ANONYMOUS)
+            .import(self.service.pair(), Some(&self.api_key), self.users.clone(), options, &Actor::ANONYMOUS)
             .await
     }
 
@@ -79,7 +85,7 @@ async fn api_credentials_and_user_factors_work_after_import() {
     exported.users = lines.iter().map(|line| serde_json::from_str(line).expect("a user")).collect();
     let app = TestApp::open().await;
 
-    let imported = exported.import_into(&app, false).await.done();
+    let imported = exported.import_into(&app, FIRST).await.done();
     assert_eq!(imported, ImportSummary { totp: 1, webauthn: 2, ..ImportSummary::default() });
 
     let usage = TestApiKey { app: app.clone(), ..exported.service.clone() }.usage().await;
@@ -89,7 +95,7 @@ async fn api_credentials_and_user_factors_work_after_import() {
     // Imported users count as confirmed, so they do not expire after a day.
     app.advance(MINUTE * 60 * 25);
     assert_eq!(
-        exported.import_into(&app, false).await.done(),
+        exported.import_into(&app, AGAIN).await.done(),
         ImportSummary { existing: 3, ..ImportSummary::default() }
     );
 }
@@ -104,11 +110,12 @@ async fn interrupted_import_is_completed_by_repeating_it() {
         let before = app.store.calls();
 
         app.store.fail_after(calls);
-        let interrupted = exported.import_into(&app, false).await;
+        let interrupted = exported.import_into(&app, FIRST).await;
         let ran_without_failure = app.store.calls() - before <= calls;
         app.store.set_down(false);
 
-        let ImportSummary { totp, webauthn, existing, left_out } = exported.import_into(&app, false).await.done();
+        let options = if interrupted.is_ok() { AGAIN } else { FIRST };
+        let ImportSummary { totp, webauthn, existing, left_out } = exported.import_into(&app, options).await.done();
         assert_eq!((totp + webauthn + existing, left_out.len()), (3, 0), "failure after {calls} calls");
         exported.assert_served_by(&app).await;
 
@@ -122,11 +129,32 @@ async fn interrupted_import_is_completed_by_repeating_it() {
 }
 
 #[tokio::test]
+async fn import_is_finished_by_its_last_batch_of_users_and_stays_so_after_a_rotation() {
+    let old = TestApiKey::start().await;
+    let new = old.app.service(ADA).await;
+    let rows = [totp_row(1, "JBSWY3DPEHPK3PXP", 6)];
+    let import = async |service: &TestApiKey, rows: &[PortableUser], options| {
+        old.app.portal.mfa_api.import(service.pair(), None, rows.to_vec(), options, &Actor::ANONYMOUS).await
+    };
+
+    import(&old, &[], FIRST).await.done();
+    import(&old, &rows, DRY_RUN).await.done();
+    import(&old, &rows, ImportOptions { has_more_batches: true, ..FIRST }).await.done();
+    import(&old, &rows, FIRST).await.done();
+    for options in [FIRST, DRY_RUN] {
+        assert_eq!(import(&old, &rows, options).await.refusal(), MfaApiRefusal::AlreadyImported);
+    }
+
+    old.rotate_to(&new).await.done();
+    assert_eq!(import(&new, &rows, FIRST).await.refusal(), MfaApiRefusal::AlreadyImported);
+}
+
+#[tokio::test]
 async fn import_dry_run_counts_users_and_writes_nothing() {
     let exported = ExportedApiKey::new().await;
     let app = TestApp::open().await;
     let before = app.store.records();
-    let imported = exported.import_into(&app, true).await.done();
+    let imported = exported.import_into(&app, DRY_RUN).await.done();
     assert_eq!((imported.totp, imported.webauthn), (1, 2));
     assert_eq!(app.store.records(), before);
 }
@@ -141,7 +169,7 @@ async fn api_key_import_requires_matching_api_secret() {
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, api_key: Option<&PortableApiKey>| {
         let pair = postern_mfa_api::ApiCredentials { key, secret };
-        app.portal.mfa_api.import(pair, api_key, exported.users.clone(), false, &Actor::ANONYMOUS).await
+        app.portal.mfa_api.import(pair, api_key, exported.users.clone(), FIRST, &Actor::ANONYMOUS).await
     };
     let TestApiKey { key, secret, .. } = &exported.service;
 
@@ -157,12 +185,12 @@ async fn api_key_import_requires_matching_api_secret() {
 async fn import_leaves_existing_user_unchanged() {
     let exported = ExportedApiKey::new().await;
     let app = TestApp::open().await;
-    exported.import_into(&app, false).await.done();
+    exported.import_into(&app, FIRST).await.done();
     let service = TestApiKey { app: app.clone(), ..exported.service.clone() };
     let mut added = Authenticator::new(3);
     service.register(SHOP, Some(exported.key.0), &mut added).await.done();
 
-    exported.import_into(&app, false).await.done();
+    exported.import_into(&app, AGAIN).await.done();
 
     service.log_in(SHOP, &exported.key.0, &mut added).await.done();
 }
@@ -186,8 +214,10 @@ fn raw_totp_row(fields: serde_json::Value) -> PortableUser {
 /// Imports rows, and asserts that a dry run has predicted the result.
 async fn import_rows(service: &TestApiKey, rows: &[PortableUser]) -> ImportSummary {
     let mfa_api = &service.app.portal.mfa_api;
-    let run =
-        async |dry_run| mfa_api.import(service.pair(), None, rows.to_vec(), dry_run, &Actor::ANONYMOUS).await.done();
+    let run = async |is_dry_run| {
+        let options = ImportOptions { is_dry_run, ..AGAIN };
+        mfa_api.import(service.pair(), None, rows.to_vec(), options, &Actor::ANONYMOUS).await.done()
+    };
 
     let predicted = run(true).await;
     assert_eq!(run(false).await, predicted);

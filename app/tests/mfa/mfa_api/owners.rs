@@ -4,7 +4,7 @@ use postern_admin::{AdminError, AdminRefusal, ApiKeyStatus};
 use postern_core::factor::totp::KIND as TOTP;
 use postern_core::model::{ApiKey, ApiKeyOptions, Network, Refusal, SuspensionCause};
 use postern_identity::audit::Actor;
-use postern_mfa_api::{ApiCredentials, MfaApiRefusal, PortableApiKey, Result};
+use postern_mfa_api::{ApiCredentials, ImportOptions, MfaApiRefusal, PortableApiKey, Result};
 
 use crate::harness::accounts::{
     BOB, MINUTE, STEP_UP_WINDOW, email_account, report, report_latest, ticket, totp, with_totp,
@@ -136,7 +136,10 @@ async fn disabled_account_cannot_obtain_a_working_api_key() {
     let refusals = [
         mfa_api.activate(Network::LOCAL, ADA, &requested).await.refusal(),
         mfa_api.create_for_admin(&address(ADA), &Actor::ANONYMOUS).await.refusal(),
-        mfa_api.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await.refusal(),
+        mfa_api
+            .import(credentials, Some(&portable), Vec::new(), ImportOptions::default(), &Actor::ANONYMOUS)
+            .await
+            .refusal(),
     ];
     assert!(refusals.iter().all(|it| *it == MfaApiRefusal::Shared(Refusal::AccountDisabled)), "{refusals:?}");
     assert_eq!(service.resume().await.refusal(), AdminRefusal::OwnerDisabled);

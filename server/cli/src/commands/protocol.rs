@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 use postern_core::model::{ApiKey, EmailAddress, GroupName, Language, Secret, UserName};
 use postern_identity::settings::parse::from_str;
-use postern_mfa_api::{PortableApiKey, PortableUser};
+use postern_mfa_api::{ImportOptions, PortableApiKey, PortableUser};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -31,7 +31,7 @@ pub enum Request {
         #[serde(rename = "client")]
         api_key: Option<PortableApiKey>,
         users: Vec<PortableUser>,
-        dry_run: bool,
+        options: ImportOptions,
     },
     /// Streams an API key and its users as JSON Lines.
     Export {

@@ -11,7 +11,7 @@ use flate2::bufread::MultiGzDecoder;
 use postern_config::Config;
 use postern_core::model::typed_text::token_chars;
 use postern_core::model::{ApiKey, ApiSecret, Secret};
-use postern_mfa_api::{ImportSummary, PortableApiKey, PortableUser, SkippedItem, merge_users};
+use postern_mfa_api::{ImportOptions, ImportSummary, PortableApiKey, PortableUser, SkippedItem, merge_users};
 use postern_platform::text_file;
 use serde::Serialize;
 use serde_json::{Deserializer, Value};
@@ -21,7 +21,7 @@ use super::protocol::{Request, parse_api_key};
 use super::serverless_mfa::{Record, ServerlessMfa, text};
 use crate::portal::Portal;
 use crate::progress;
-use crate::reply::{Failure, Output, print_export};
+use crate::reply::{Failure, NO_SUCH_API_KEY, Output, print_export};
 use crate::text::{json_line, sanitize};
 
 const MAX_BATCH_USERS: usize = 500;
@@ -86,6 +86,10 @@ pub struct ImportArgs {
     /// Validates the files without importing anything
     #[arg(long)]
     dry_run: bool,
+    /// Imports even if an earlier import into this key has finished. This brings back the users in the files who have
+    /// been deleted since
+    #[arg(long)]
+    again: bool,
     /// The files to import: exports of DynamoDB tables, or the output of `postern api-keys export`. They may be
     /// compressed with gzip
     #[arg(value_name = "FILE", required = true)]
@@ -102,7 +106,7 @@ pub(super) async fn export(portal: &dyn Portal, config: &Config, credentials: Ap
 pub(super) async fn import(
     portal: &dyn Portal,
     config: &Config,
-    ImportArgs { credentials, rp_id, dry_run, files }: ImportArgs,
+    ImportArgs { credentials, rp_id, dry_run, again, files }: ImportArgs,
 ) -> Result<Output> {
     let secret = read_secret(&credentials.secret_file)?;
     let key = credentials.api_key;
@@ -115,7 +119,7 @@ pub(super) async fn import(
     drop(spinner);
 
     let add_hint = |error: anyhow::Error| match api_key {
-        None if error.is::<Failure>() => {
+        None if error.downcast_ref().is_some_and(|Failure(message)| message == NO_SUCH_API_KEY) => {
             anyhow!("{error}; the files contain no record from which the API key could be created either")
         }
         _ => error,
@@ -129,7 +133,8 @@ pub(super) async fn import(
     loop {
         let users = next_batch(&mut remaining);
         let api_key = api_key.clone();
-        let request = Request::Import { key: key.clone(), secret: secret.clone(), api_key, users, dry_run };
+        let options = ImportOptions { is_dry_run: dry_run, may_repeat: again, has_more_batches: remaining.len() > 0 };
+        let request = Request::Import { key: key.clone(), secret: secret.clone(), api_key, users, options };
         report.imported += fetch::<ImportSummary>(portal, config, request).await.map_err(add_hint)?;
 
         bar.set_position((total - remaining.len()) as u64);

@@ -42,6 +42,28 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
     assert_eq!(postern.json(&["list"]), json!([]), "API keys are not accounts");
 }
 
+/// Imports a user, and checks that the same import runs a second time only with `--again`.
+fn repeat_import(postern: &Postern, key: &str, secret: &str) {
+    let user = json!({ "totp": { "uuid": "1".repeat(32), "secret": "JBSWY3DPEHPK3PXP" } }).to_string();
+    for (file, text) in [("secret", secret), ("users", &user)] {
+        std::fs::write(postern.process.data_dir().join(file), text).expect("a file");
+    }
+    let import = |flags: &[&str]| {
+        postern.api_keys(&[&["import", "--api-key", key, "--secret-file", "secret", "users"], flags].concat())
+    };
+    import(&[]).expect("the first import succeeds");
+
+    let error = import(&[]).expect_err("the import has finished");
+    assert!(error.trim_end().ends_with("add --again"), "{error}");
+    assert!(import(&["--again"]).expect("the command succeeds").contains("Existed already"));
+}
+
+#[tokio::test]
+async fn finished_import_is_repeated_only_with_again() {
+    let (postern, key, secret) = Postern::embedded().await.with_api_key().await;
+    repeat_import(&postern.running(), &key, &secret);
+}
+
 #[tokio::test]
 async fn raising_the_limit_of_email_codes_withdraws_nothing_and_prints_the_permission() {
     let (postern, key, _) = Postern::embedded().await.with_api_key().await;
@@ -167,6 +189,12 @@ mod slow {
     async fn api_key_commands_work_with_a_running_portal_on_redis() {
         let (postern, key, secret) = Postern::redis().with_api_key().await;
         exercise_commands(&postern.running(), &key, &secret);
+    }
+
+    #[tokio::test]
+    async fn finished_import_is_repeated_only_with_again_on_redis() {
+        let (postern, key, secret) = Postern::redis().with_api_key().await;
+        repeat_import(&postern, &key, &secret);
     }
 
     #[tokio::test]

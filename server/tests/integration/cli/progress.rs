@@ -19,7 +19,11 @@ async fn long_running_commands_show_progress_only_on_a_terminal() {
     for (args, label, result) in [
         (&["backup", "."][..], "Backing up", " values"),
         (&["restore", "--replace", "."], "Restoring", "Restored."),
-        (&["api-keys", "import", "--api-key", &key, "--secret-file", "secret", "users"], "Importing", "Imported:"),
+        (
+            &["api-keys", "import", "--again", "--api-key", &key, "--secret-file", "secret", "users"],
+            "Importing",
+            "Imported:",
+        ),
         (&["rotate-keys"], "Re-encrypting", "Re-encrypted"),
     ] {
         let (status, piped) = postern.run(args, &[], &[]);

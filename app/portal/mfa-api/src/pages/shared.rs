@@ -81,6 +81,7 @@ pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timesta
         // These errors come only from the JSON API and the command line, never from a form.
         MfaApiRefusal::EmailNotAllowed
         | MfaApiRefusal::NeededForRecovery { .. }
+        | MfaApiRefusal::AlreadyImported
         | MfaApiRefusal::DailyLimit { .. }
         | MfaApiRefusal::MailOutage
         | MfaApiRefusal::UnknownEmail

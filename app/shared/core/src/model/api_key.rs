@@ -189,6 +189,10 @@ pub struct ApiKeyRecord {
     pub inherited_email_scope: Option<ApiKeyId>,
     /// A counter that is incremented to invalidate all of the key's pending email codes.
     pub code_generation: u64,
+    /// Whether it is known that no import of users has finished, into this key or into a key that it replaced. A record
+    /// without this field is older than that knowledge.
+    #[serde(default)]
+    pub allows_first_import: bool,
 }
 
 /// Why an API key was suspended. It stays suspended until somebody reviews it.
@@ -254,6 +258,7 @@ impl ApiKeyRecord {
             email_permission: None,
             inherited_email_scope: None,
             code_generation: 0,
+            allows_first_import: true,
         }
     }
 

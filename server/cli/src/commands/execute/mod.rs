@@ -19,7 +19,7 @@ use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_identity::audit::Action;
 use postern_identity::long_job::{self, JobProgress, LongJob};
-use postern_mfa_api::{AdminRotation, ApiCredentials, MfaApi};
+use postern_mfa_api::{AdminRotation, ApiCredentials, ImportOptions, MfaApi};
 use postern_store::Reads;
 use postern_tasks::upkeep;
 use serde_json::json;
@@ -105,7 +105,7 @@ async fn dispatch(
     // Record an audit event for these requests here. All other requests record their own events.
     if matches!(
         request,
-        Request::Import { dry_run: false, .. }
+        Request::Import { options: ImportOptions { is_dry_run: false, .. }, .. }
             | Request::Export { .. }
             | Request::RotateKeys { .. }
             | Request::AcceptLoss { .. }
@@ -130,9 +130,9 @@ async fn dispatch(
             let new = ApiCredentials { key: new_key.as_str(), secret: new_secret.expose() };
             rotation_result(Box::pin(mfa_api.rotate_for_admin(actor, old, new)).await?)
         }
-        Request::Import { key, secret, api_key, users, dry_run } => {
+        Request::Import { key, secret, api_key, users, options } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
-            Output::done_with(&mfa_api.import(pair, api_key.as_ref(), users, dry_run, actor).await?)
+            Output::done_with(&mfa_api.import(pair, api_key.as_ref(), users, options, actor).await?)
         }
         Request::Export { key, secret } => {
             let mut export =
