@@ -7,7 +7,8 @@ import { mfa } from "./postern.mjs";
 import { DAY, SESSION_ENDED } from "./sessions.mjs";
 import { ORIGIN } from "./settings.mjs";
 
-const RELYING_PARTY = { rpId: new URL(ORIGIN).hostname, rpOrigin: ORIGIN };
+/** Both calls of a ceremony send these. The PUT repeats `userVerification`, so that it refuses every answer without a PIN. */
+const PASSKEY_OPTIONS = { rpId: new URL(ORIGIN).hostname, rpOrigin: ORIGIN, userVerification: "required" };
 const MAX_ADDRESS_LENGTH = 254;
 const MAX_BROWSERS = 20;
 
@@ -22,7 +23,7 @@ export const ACTIONS = {
     },
 
     async "/passkey/challenge"({ browser, session }) {
-      const { publicKey } = await mfa("POST", "/webauthn/login", { ...RELYING_PARTY, discoverable: true });
+      const { publicKey } = await mfa("POST", "/webauthn/login", { ...PASSKEY_OPTIONS, discoverable: true });
       browser.moveTo("signed-out", { challenge: publicKey.challenge, emailCode: session.emailCode });
       return { publicKey };
     },
@@ -32,7 +33,7 @@ export const ACTIONS = {
       const { challenge } = session;
       if (!challenge) throw new Refusal(403, SESSION_ENDED);
       const login = await mfa("PUT", "/webauthn/login", {
-        ...RELYING_PARTY,
+        ...PASSKEY_OPTIONS,
         discoverable: true,
         challenge,
         credential: body,
@@ -70,13 +71,13 @@ export const ACTIONS = {
     },
 
     async "/passkey/challenge"({ customer }) {
-      const { publicKey } = await mfa("POST", "/webauthn/login", { ...RELYING_PARTY, userUuid: customer.uuid });
+      const { publicKey } = await mfa("POST", "/webauthn/login", { ...PASSKEY_OPTIONS, userUuid: customer.uuid });
       return { publicKey };
     },
 
     async "/passkey/verify"({ body, browser, customer }) {
       const login = await mfa("PUT", "/webauthn/login", {
-        ...RELYING_PARTY,
+        ...PASSKEY_OPTIONS,
         userUuid: customer.uuid,
         credential: body,
       });
@@ -117,20 +118,19 @@ export const ACTIONS = {
       // A passkey from an unfinished registration would keep its device from registering again.
       if (!customer.hasPasskey) await removePasskeys(customer);
       const { publicKey } = await mfa("POST", "/webauthn/register", {
-        ...RELYING_PARTY,
+        ...PASSKEY_OPTIONS,
         rpDisplayName: "Shop",
         userUuid: customer.uuid,
         username: customer.email,
-        // A passkey needs both to sign in alone.
+        // A passkey needs this and `userVerification` to sign in alone.
         residentKey: "required",
-        userVerification: "required",
       });
       return { publicKey };
     },
 
     async "/account/passkey/finish"({ body, browser, customer }) {
       const passkey = await mfa("PUT", "/webauthn/register", {
-        ...RELYING_PARTY,
+        ...PASSKEY_OPTIONS,
         userUuid: customer.uuid,
         credential: body,
       });

@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { COOLDOWN_SECONDS } from "../../fixtures/clock.ts";
 import { Program, freePort } from "../../fixtures/process.ts";
+import { KINDS, SecurityKey } from "../../fixtures/security-key.ts";
 import { type Page, test as base, expect } from "../../fixtures/test.ts";
 
 const ADA = "ada@example.org";
@@ -12,6 +13,8 @@ interface Shop {
   open(): Promise<Page>;
   /** Requests a code for Ada, and enters it. */
   verifyEmail(page: Page): Promise<void>;
+  /** The headers with which the shop calls the MFA API. */
+  credentials: Record<string, string>;
 }
 
 const test = base.extend<{ shop: Shop }>({
@@ -31,6 +34,7 @@ const test = base.extend<{ shop: Shop }>({
 
     const pages: Page[] = [];
     await use({
+      credentials: { "x-mfa-apikey": key, "x-mfa-apisecret": secret },
       async open() {
         const page = await browser.newPage();
         pages.push(page);
@@ -142,3 +146,34 @@ test(
     await expect(heading(ada)).toHaveText(SIGNED_IN);
   },
 );
+
+test("shop refuses the answer to a challenge that asked for no PIN", { tag: "@slow" }, async ({ shop, portal }) => {
+  const ada = await shop.open();
+  await SecurityKey.plugIn(ada, KINDS["a USB key with a PIN"]);
+  await shop.verifyEmail(ada);
+  await press(ada, "Add a passkey");
+  await expect(ada.getByText("Your passkey is set up.")).toBeVisible();
+
+  // Another part of the service signs Ada in, which reveals her uuid, and then gets a challenge that needs no PIN.
+  const login = async (method: string, fields: object) => {
+    const data = { rpId: "localhost", rpOrigin: new URL(ada.url()).origin, ...fields };
+    const options = { method, data, headers: shop.credentials, failOnStatusCode: true };
+    return (await ada.request.fetch(`${portal.origin}/api/v1/mfa/webauthn/login`, options)).json();
+  };
+  const { publicKey } = await login("POST", { discoverable: true });
+  const credential = await ada.evaluate(async (json) => {
+    const answer = await navigator.credentials.get({
+      publicKey: PublicKeyCredential.parseRequestOptionsFromJSON(json),
+    });
+    return (answer as PublicKeyCredential).toJSON();
+  }, publicKey);
+  const { userUuid } = await login("PUT", { discoverable: true, challenge: publicKey.challenge, credential });
+  const withoutPin = await login("POST", { userUuid, userVerification: "discouraged" });
+
+  await press(ada, "Sign out");
+  await shop.verifyEmail(ada);
+  await ada.route("**/passkey/challenge", (route) => route.fulfill({ json: withoutPin }));
+  await press(ada, "Use a passkey");
+
+  await expect(ada.getByRole("alert")).toContainText("passkey was not accepted");
+});

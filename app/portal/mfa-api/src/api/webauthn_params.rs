@@ -395,7 +395,8 @@ pub struct ClientLoginParams {
     #[schema(example = "192.0.2.7")]
     #[expect(dead_code, reason = "schema only")]
     client_ip: Option<String>,
-    /// Whether the passkey asks for a PIN or biometrics: `required`, `preferred` (default) or `discouraged`.
+    /// Whether the passkey asks for a PIN or biometrics: `required`, `preferred` (default) or `discouraged`. Repeat
+    /// `required` when you finish the sign-in, so that the answer to an earlier challenge is held to it too.
     #[schema(pattern = "^(required|preferred|discouraged)$", example = "preferred")]
     #[serde(alias = "user_verification")]
     user_verification: Option<String>,
@@ -575,7 +576,7 @@ pub struct ResidentKeyHeader {
 #[expect(dead_code, reason = "schema only")]
 pub struct UserVerificationHeader {
     /// Whether the passkey asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3 §5.8.6. The
-    /// default is `preferred`.
+    /// default is `preferred`. Send the same value in the `POST` and in the `PUT`.
     #[param(
         rename = "x-mfa-UserVerification",
         required = false,
