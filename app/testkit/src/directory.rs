@@ -37,6 +37,7 @@ impl FakeDirectory {
             every: Self::EVERY,
             invites: true,
             groups: groups.iter().map(mapping).collect(),
+            search: Vec::new(),
         }
     }
 

@@ -13,7 +13,7 @@ use super::connection::{Connection, DirectorySettings};
 use super::read_error::ReadError;
 use super::reader::Entry;
 use super::records::{History, Lease};
-use super::report::Report;
+use super::report::{Hold, Report};
 use super::runs::{Progress, ReadSummary, Run, RunKind};
 use super::tables;
 
@@ -38,6 +38,8 @@ pub struct ActiveRun {
     pub run: Run,
     /// Whether this counts as the first run, which is true until an administrator has confirmed a run.
     pub is_first: bool,
+    /// Whether the settings that select people and groups have changed since the last run that held nothing.
+    pub has_new_settings: bool,
     /// The digest of the plan that the command line printed most recently.
     pub printed_digest: Option<String>,
 }
@@ -63,6 +65,8 @@ impl ActiveRun {
                 return tx.rollback_with(None);
             }
 
+            let settings = connection.settings.digest();
+            let has_new_settings = *history.accepted_settings.get_or_insert(settings) != settings;
             history.begin(run.clone(), started_at);
             tx.put(&tables::history(), &history, None)?;
             let lease = Lease { run: id, progress: progress.clone() };
@@ -76,6 +80,7 @@ impl ActiveRun {
                 progress: watch::Sender::new(progress.clone()),
                 run: run.clone(),
                 is_first: !history.is_confirmed,
+                has_new_settings,
                 printed_digest: history.printed_digest,
             }))
         })
@@ -148,8 +153,23 @@ impl ActiveRun {
         let mut history = load_history(tx).await?;
         history.is_confirmed = true;
         history.hold = None;
+        history.accepted_settings = Some(self.settings().digest());
         history.printed_digest = None;
         tx.put(&tables::history(), &history, None)
+    }
+
+    /// Records in `tx` that the administrators are emailed about `hold`. Returns `false` if no email is due.
+    ///
+    /// # Errors
+    /// Fails if the history of runs exceeds its size limit.
+    pub async fn stage_announcement(&self, tx: &mut Transaction<'_>, hold: Hold) -> Result<bool, InternalError> {
+        let mut history = load_history(tx).await?;
+        if history.has_announced(hold, tx.now) {
+            return Ok(false);
+        }
+        history.announced_hold = Some((hold, tx.now));
+        tx.put(&tables::history(), &history, None)?;
+        Ok(true)
     }
 
     /// Stores the result and releases the lease. `is_printed` says whether the command line shows the report.
@@ -169,6 +189,12 @@ impl ActiveRun {
 
             if let Some(report) = &report {
                 history.hold = report.hold;
+                if run.kind.applies_changes() && report.hold.is_none() {
+                    history.accepted_settings = Some(self.settings().digest());
+                    // Once an admin has dealt with a hold, the next hold is news. A hold that comes and goes by itself
+                    // is not, because an unreliable directory would then cause an email at every other run.
+                    history.announced_hold.take_if(|_| run.kind != RunKind::Scheduled);
+                }
                 if is_printed {
                     history.printed_digest.clone_from(&report.digest);
                 }

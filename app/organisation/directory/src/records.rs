@@ -11,6 +11,9 @@ use super::runs::{Outcome, Progress, Run, RunKind};
 /// How many runs the history keeps.
 const MAX_RUNS: usize = 20;
 
+/// How often the administrators are emailed while changes stay held.
+const REMINDER_INTERVAL: Duration = Duration::from_hours(24);
+
 /// The lock that allows only one run at a time. The run keeps renewing the lease, so it expires soon after a crash.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Lease {
@@ -32,6 +35,11 @@ pub(super) struct History {
     pub attempts_since_success: u32,
     /// Why the latest run's changes wait for an administrator's confirmation, if they do.
     pub hold: Option<Hold>,
+    /// The hold about which the administrators were last emailed, and when.
+    pub announced_hold: Option<(Hold, Timestamp)>,
+    /// The digest of the settings under which runs may give access without a confirmation. The first run that finds
+    /// none records its own.
+    pub accepted_settings: Option<[u8; 32]>,
     /// The digest of the plan that the command line printed most recently.
     pub printed_digest: Option<String>,
     /// The most recent runs, newest first.
@@ -65,6 +73,11 @@ impl History {
             run.repetitions = previous.repetitions.saturating_add(1);
         }
         self.runs = [run].into_iter().chain(earlier).collect();
+    }
+
+    /// Returns whether the administrators have been emailed about this kind of hold within the last day.
+    pub fn has_announced(&self, hold: Hold, now: Timestamp) -> bool {
+        self.announced_hold.is_some_and(|(announced, at)| announced == hold && at.abs_diff(now) < REMINDER_INTERVAL)
     }
 
     /// Returns when the next scheduled run is due, which is `now` at the earliest.

@@ -45,8 +45,10 @@ pub enum Hold {
     FirstRun,
     /// The search has found nobody with a stable id.
     Empty,
+    /// The settings that select people and groups have changed, and somebody would get access.
+    NewSettings,
     /// More than 5 people, and more than a tenth of the enabled people from the directory, would be disabled or lose a
-    /// group.
+    /// group. People whose entries are clearly locked or expired do not count.
     MassChange,
     /// More than 5 leavers would be enabled again, and they are more than a tenth of the enabled people from the
     /// directory.
@@ -54,7 +56,7 @@ pub enum Hold {
 }
 
 impl Hold {
-    /// Returns whether all changes wait, including the creation of the mapped groups.
+    /// Returns whether changes of every kind wait, including the creation of the mapped groups.
     pub const fn holds_everything(self) -> bool {
         matches!(self, Self::FirstRun | Self::Empty)
     }

@@ -45,7 +45,7 @@ pub enum Health {
     Ok,
     /// No run has been confirmed yet.
     NotConfirmed,
-    /// A mass change waits for an administrator, or the search finds nobody.
+    /// Changes wait for an administrator, or the search finds nobody.
     Held,
     /// Three or more runs in a row have failed.
     Failing,

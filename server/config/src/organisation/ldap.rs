@@ -103,8 +103,14 @@ impl LdapSettings {
     /// Returns the settings that the sync logic needs, such as the interval and the groups, without the details of the
     /// LDAP connection.
     pub fn directory(&self) -> DirectorySettings {
-        let url = self.url.to_string();
-        DirectorySettings { url, every: self.every, invites: self.invite, groups: self.groups.clone() }
+        DirectorySettings {
+            url: self.url.to_string(),
+            every: self.every,
+            invites: self.invite,
+            groups: self.groups.clone(),
+            // The URL is left out, because each instance may read from a replica of its own.
+            search: [&self.base_dn, &self.user_filter, &self.address_attribute].map(String::clone).into(),
+        }
     }
 }
 

@@ -60,6 +60,10 @@ pub const fn hold_text(hold: Hold) -> &'static str {
             "The search has found nobody with a stable id. Check ldap.base_dn, ldap.user_filter, ldap.kind, \
              ldap.id_attribute, and what ldap.bind_dn may read."
         }
+        Hold::NewSettings => {
+            "The settings have changed, and people would get access. Check ldap.groups, ldap.user_filter and \
+             ldap.base_dn."
+        }
         Hold::MassChange => "More than a tenth of the people would lose access. Check that this is intended.",
         Hold::MassReturn => {
             "Many accounts of people who had left would be enabled again. Check ldap.user_filter, and what \

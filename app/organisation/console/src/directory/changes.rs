@@ -15,7 +15,7 @@ pub fn waiting_panel(frame: &Frame, report: &Report, invites: bool) -> Option<An
         None if counts.adopt == 0 => (Tone::Neutral, message!("console-directory-login-names")),
         None => (Tone::Neutral, message!("console-directory-adoptions")),
         Some(hold @ Hold::FirstRun) => (Tone::Neutral, hold_reason(hold)),
-        Some(hold @ (Hold::Empty | Hold::MassChange | Hold::MassReturn)) => (Tone::Negative, hold_reason(hold)),
+        Some(hold) => (Tone::Negative, hold_reason(hold)),
     };
 
     let lists = lists_by_kind(&report.waiting, counts, omitted);

@@ -35,6 +35,7 @@ pub fn hold_reason(hold: Hold) -> Message {
     match hold {
         Hold::FirstRun => message!("console-directory-first-run"),
         Hold::Empty => message!("console-directory-empty"),
+        Hold::NewSettings => message!("console-directory-new-settings"),
         Hold::MassChange => message!("console-directory-mass-change"),
         Hold::MassReturn => message!("console-directory-mass-return"),
     }

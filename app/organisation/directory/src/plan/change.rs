@@ -71,6 +71,8 @@ pub struct Change<'a> {
     pub language: Option<Language>,
     /// Whether this change carries out a [`Resolution`].
     pub is_resolution: bool,
+    /// Whether the entry is disabled beyond doubt, and not merely by an unclear value or by a clock that may be wrong.
+    pub(super) is_surely_disabled: bool,
 }
 
 impl Change<'_> {
@@ -100,6 +102,25 @@ impl Change<'_> {
 
     fn leaves(&self) -> impl Iterator<Item = &GroupName> {
         self.before().into_iter().flat_map(|before| &before.groups).filter(|group| !self.after.groups.contains(group))
+    }
+
+    fn joins(&self) -> impl Iterator<Item = &GroupName> {
+        self.after.groups.iter().filter(|group| self.account.is_none_or(|account| !account.groups.contains(group)))
+    }
+
+    /// Returns whether this change may have to wait for an administrator's confirmation.
+    pub(super) const fn can_be_held(&self) -> bool {
+        !self.is_resolution && !self.is_surely_disabled
+    }
+
+    /// Returns whether this change creates or enables an account, or adds an enabled account to a group. An adoption
+    /// does not count, because it always waits for a confirmation.
+    pub(super) fn gives_access(&self) -> bool {
+        match self.kind() {
+            ChangeKind::Create | ChangeKind::Enable => true,
+            ChangeKind::Update => self.after.is_enabled() && self.joins().next().is_some(),
+            ChangeKind::Adopt | ChangeKind::Disable | ChangeKind::LoginName => false,
+        }
     }
 
     /// Returns whether this change disables an account, or removes an enabled account from a group.
@@ -141,7 +162,6 @@ impl Change<'_> {
     }
 
     pub(super) fn describe(&self) -> PlannedChange {
-        let has_group = |group: &GroupName| self.account.is_some_and(|account| account.groups.contains(group));
         let name = self.after.display_name.as_deref().map(str::to_lowercase);
 
         let proposed = self.account.and_then(|account| self.after.proposed_address(&account.address));
@@ -153,7 +173,7 @@ impl Change<'_> {
             person: self.person(),
             is_disabled: self.after.status == EntryStatus::Disabled,
             is_missing: self.after.status == EntryStatus::Missing,
-            joins: self.after.groups.iter().filter(|group| !has_group(group)).map(ToString::to_string).collect(),
+            joins: self.joins().map(ToString::to_string).collect(),
             leaves: self.leaves().map(ToString::to_string).collect(),
             is_renamed: name.is_some() && self.account.is_some_and(|account| account.display_name != name),
             proposed_address: proposed.filter(is_new).map(ToString::to_string),

@@ -30,6 +30,7 @@ pub(super) struct CheckedEntry {
     pub has_invalid_name: bool,
     pub addresses: Vec<EmailAddress>,
     pub language: Option<Language>,
+    is_locked: bool,
     enabled_period: Option<Range<Timestamp>>,
     /// Sorted, without duplicates.
     pub groups: Vec<GroupName>,
@@ -55,6 +56,7 @@ impl CheckedEntry {
             display_name: display_name.unwrap_or_default(),
             addresses: entry.addresses.iter().filter_map(|address| address.parse().ok()).collect(),
             language: entry.language,
+            is_locked: entry.is_disabled,
             enabled_period,
             groups,
         }
@@ -62,6 +64,11 @@ impl CheckedEntry {
 
     pub fn is_enabled(&self, now: Timestamp) -> bool {
         self.enabled_period.as_ref().is_some_and(|period| period.contains(&now))
+    }
+
+    /// Returns whether the entry is locked, or has dates that disable it at every time from `earliest` to `latest`.
+    pub fn is_surely_disabled(&self, earliest: Timestamp, latest: Timestamp) -> bool {
+        self.is_locked || self.enabled_period.as_ref().is_some_and(|it| it.end <= earliest || latest < it.start)
     }
 
     /// Returns the entry's address that matches the account's address, or the entry's first address if none matches.

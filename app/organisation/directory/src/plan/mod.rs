@@ -1,8 +1,8 @@
 //! Decides what a directory run changes. This is a pure function of the entries and the accounts.
 //!
 //! Once an account is linked, its entry is found by a stable id, however the entry's other attributes change. Email
-//! addresses are used only to find an account for an entry that is not linked yet (see `matching`). Changes that could
-//! lock many people out are held until an administrator confirms them (see `hold`).
+//! addresses are used only to find an account for an entry that is not linked yet (see `matching`). Changes that look
+//! like a mistake are held until an administrator confirms them (see `hold`).
 
 mod change;
 mod entries;
@@ -36,8 +36,13 @@ pub struct Situation<'a> {
     pub missing_groups: Vec<GroupName>,
     /// Whether no run has been confirmed yet.
     pub is_first_run: bool,
+    /// Whether the settings that select people and groups have changed since the last run that held nothing.
+    pub has_new_settings: bool,
     pub resolution: Option<Resolution>,
+    /// The latest that the true time can be. The dates in entries are compared with it.
     pub now: Timestamp,
+    /// The earliest that the true time can be. It equals `now` unless the clock may be wrong.
+    pub earliest: Timestamp,
 }
 
 /// The changes that a directory run will make, and the conflicts and problems that it found.
@@ -87,14 +92,14 @@ pub fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a> {
     let adopted = plan.changes.iter().filter_map(|change| change.account);
     let adopted: HashSet<UserId> = adopted.map(|account| account.id).collect();
     for account in situation.accounts.iter().filter(|account| !adopted.contains(&account.id)) {
-        plan.follow(account, entries, situation.now);
+        plan.follow(account, entries, situation);
         plan.follow_login_names(account, entries, &names, situation.now);
     }
     plan.sort();
 
     let changes = std::mem::take(&mut plan.changes);
     let policy = HoldPolicy::new(&changes, entries, situation);
-    plan.hold = policy.hold;
+    plan.hold = policy.hold();
     (plan.waiting, plan.changes) = changes.into_iter().partition(|change| policy.must_wait(change));
 
     // While other changes are held, do not offer new login names or links to existing accounts for confirmation. Both
@@ -150,15 +155,18 @@ impl<'a> Plan<'a> {
                     login_names,
                     language: entry.language,
                     is_resolution,
+                    is_surely_disabled: false,
                 });
             }
         }
     }
 
     /// Plans the change that brings a linked account in line with its entry. Does nothing if the account is not linked.
-    fn follow(&mut self, account: &'a KnownAccount, entries: &Entries, now: Timestamp) {
+    fn follow(&mut self, account: &'a KnownAccount, entries: &Entries, situation: &Situation<'_>) {
         let Some(before) = &account.entry else { return };
-        let after = match entries.find(before) {
+        let Situation { now, earliest, .. } = *situation;
+        let presence = entries.find(before);
+        let after = match presence {
             // The entry has no usable id, but its distinguished name matches and it is disabled. That is enough to
             // disable the account, because directories may remove or reassign a leaver's id. A match by name alone
             // never gives access.
@@ -179,6 +187,10 @@ impl<'a> Plan<'a> {
             login_names: Vec::new(),
             language: None,
             is_resolution: false,
+            is_surely_disabled: matches!(
+                presence,
+                Presence::Found(entry) | Presence::Unusable(Some(entry)) if entry.is_surely_disabled(earliest, now)
+            ),
         };
 
         if let Some(address) = change.after.proposed_address(&account.address) {

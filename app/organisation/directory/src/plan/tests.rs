@@ -1,3 +1,5 @@
+use std::time::Duration;
+
 use super::*;
 use crate::reader::Entry;
 use crate::report::ConflictKind;
@@ -69,6 +71,9 @@ struct Case {
     accounts: Vec<KnownAccount>,
     reserved: HashSet<String>,
     is_first_run: bool,
+    has_new_settings: bool,
+    /// How far the clock is ahead of the settled time.
+    clock_lead: Duration,
     resolution: Option<Resolution>,
 }
 
@@ -99,8 +104,10 @@ impl Case {
             reserved: self.reserved.clone(),
             missing_groups: Vec::new(),
             is_first_run: self.is_first_run,
+            has_new_settings: self.has_new_settings,
             resolution: self.resolution.clone(),
             now: NOW,
+            earliest: NOW - self.clock_lead,
         };
         plan(&Entries::new(self.entries.clone()), &situation).into_report(false)
     }
@@ -402,7 +409,7 @@ fn empty_result_is_held_however_small_the_company() {
 fn losses_are_held_above_five_people_and_a_tenth() {
     let losses: [fn(&mut Vec<Entry>, usize); 3] = [
         |entries, count| drop(entries.drain(..count)),
-        |entries, count| entries[..count].iter_mut().for_each(|entry| entry.is_disabled = true),
+        |entries, count| entries[..count].iter_mut().for_each(|entry| entry.has_unclear_status = true),
         |entries, count| entries[..count].iter_mut().for_each(|entry| entry.groups.clear()),
     ];
 
@@ -414,6 +421,49 @@ fn losses_are_held_above_five_people_and_a_tenth() {
             assert_eq!(case.changes().len(), if is_held { 0 } else { count }, "{count} of {size}");
         }
     }
+}
+
+#[test]
+fn locked_entries_are_never_held_and_hold_nothing_else_up() {
+    let mut case = Case { clock_lead: Duration::from_hours(1), ..Case::company(20) };
+    case.entries[..10].iter_mut().for_each(|entry| entry.is_disabled = true);
+    case.entries.pop();
+    assert_eq!((case.report().hold, case.changes()), (None, vec![ChangeKind::Disable; 11]));
+
+    case.entries.iter_mut().for_each(|entry| entry.id = None);
+    assert_eq!((case.report().hold, case.changes()), (Some(Hold::Empty), vec![ChangeKind::Disable; 10]));
+}
+
+#[test]
+fn expired_entries_are_held_only_if_the_settled_time_has_not_reached_their_expiry() {
+    for (lead_hours, hold) in [(0, None), (2, None), (3, Some(Hold::MassChange))] {
+        let mut case = Case { clock_lead: Duration::from_hours(lead_hours), ..Case::company(40) };
+        case.entries[..6].iter_mut().for_each(|entry| entry.expires_at = Some(NOW - Duration::from_hours(2)));
+        assert_eq!(case.report().hold, hold, "{lead_hours} hours ahead");
+    }
+}
+
+#[test]
+fn new_settings_hold_every_grant_but_no_leaver() {
+    let mut case = Case { has_new_settings: true, ..Case::company(4) };
+    case.entries[0] = Entry { groups: names(&["finance"]), ..disabled("p0") };
+    case.entries[1].groups.clear();
+    assert_eq!((case.report().hold, case.waiting()), (None, vec![]));
+
+    case.entries[2].groups = names(&["staff", "finance"]);
+    case.accounts[3].entry.as_mut().expect("an entry").status = EntryStatus::Missing;
+    case.entries.push(entry("joiner"));
+
+    assert_eq!(case.report().hold, Some(Hold::NewSettings));
+    assert_eq!(case.changes(), [ChangeKind::Disable, ChangeKind::Update]);
+    assert_eq!(case.waiting(), [ChangeKind::Update, ChangeKind::Enable, ChangeKind::Create]);
+}
+
+#[test]
+fn new_settings_do_not_let_a_mass_change_through() {
+    let mut case = Case { has_new_settings: true, ..Case::company(20) };
+    case.entries = vec![entry("joiner")];
+    assert_eq!((case.report().hold, case.waiting().len()), (Some(Hold::NewSettings), 21));
 }
 
 #[test]
@@ -494,7 +544,7 @@ fn joining_a_group_does_not_void_the_confirmation_that_takes_access() {
     for is_disabled in [false, true] {
         let mut case = Case::company(6);
         for entry in &mut case.entries {
-            entry.is_disabled = is_disabled;
+            entry.has_unclear_status = is_disabled;
             entry.groups.clear();
         }
         let digest = case.report().digest.expect("a hold");

@@ -7,6 +7,7 @@
 mod api_key_alert;
 mod backup_alert;
 mod delivery;
+mod directory_alert;
 mod expiring;
 mod factor_summary;
 mod held;
@@ -30,6 +31,7 @@ mod tests;
 pub use api_key_alert::ApiKeyAlert;
 pub use backup_alert::{BackupStep, backup_alert};
 pub use delivery::{DeliveryStatus, ServiceDelivery};
+pub use directory_alert::directory_alert;
 pub(crate) use expiring::ExpiringCredential;
 pub use factor_summary::FactorSummary;
 pub use held::HeldEmails;

@@ -220,6 +220,7 @@ fn samples() -> Vec<Sample> {
         ("ReminderOfPasskey", super::reminder(sender(), owner(), true, wiki, at()), "/account/add/passkey", None),
         ("AppPasswordExpires", expiry(ExpiringKind::AppPassword), "/account/app-password", None),
         ("AdminTokenExpires", expiry(ExpiringKind::AdminToken), "/admin/tokens", None),
+        ("DirectoryHeld", directory_alert(sender(), ada(), 6, at()), "/admin/directory", None),
         ("Test", test(sender(), ada(), at()), "/", None),
     ];
     let others = others.into_iter().map(|(name, email, path, code)| {

@@ -1,11 +1,16 @@
 //! A mistake in the directory must never lock the company out, so suspicious changes are held until an administrator
 //! confirms them.
 
+use std::time::Duration;
+
+use postern_core::model::Role;
 use postern_directory::{ChangeKind, Failure, Health, Hold, Outcome};
 use postern_management::DirectoryRequest;
 
 use super::{add_people, connect, count_disabled, follow_ada_and_bob, groups_of, kinds, person, status};
-use crate::harness::{FakeDirectory, ResultExt, TestApp};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, sign_in_admin};
+
+const DAY: Duration = Duration::from_hours(24);
 
 /// Starts a portal with ten accounts that are linked to the directory, and then removes the entries of the first six.
 async fn with_six_missing() -> (TestApp, FakeDirectory) {
@@ -118,4 +123,70 @@ async fn run_is_a_first_run_again_once_all_accounts_are_unlinked() {
 
     assert_eq!((report.hold, report.changes.len()), (Some(Hold::FirstRun), 0));
     assert_eq!(status(&app).await.health, Health::NotConfirmed);
+}
+
+#[tokio::test]
+async fn entries_that_expire_together_are_held_only_while_the_clock_may_be_wrong() {
+    let app = TestApp::open().await;
+    let directory = connect(&app);
+    add_people(&directory, 40);
+    let expiry = app.now() + DAY;
+    for number in 0..6 {
+        directory.edit(&person(number), |entry| entry.expires_at = Some(expiry));
+    }
+    app.confirm_directory().await;
+
+    let report = app.with_wrong_clock(expiry, app.sync_directory()).await;
+    assert_eq!((report.hold, count_disabled(&app).await), (Some(Hold::MassChange), 0));
+
+    app.advance(DAY);
+    app.portal.backend.store.settled_time().set(app.now());
+    assert_eq!((app.sync_directory().await.hold, count_disabled(&app).await), (None, 6));
+}
+
+/// Lets `pause` pass, carries out a scheduled run, and counts the emails to Ada that lead to the directory's page.
+async fn alerts_of_next_run(app: &TestApp, pause: Duration) -> usize {
+    app.advance(pause);
+    Box::pin(app.portal.organisation.management.directory().run_if_due()).await.expect("a store").expect("a run");
+    let emails = app.take_emails().await;
+    emails
+        .iter()
+        .filter(|email| email.to.normalized() == ADA.to_lowercase() && email.text.expose().contains("/admin/directory"))
+        .count()
+}
+
+#[tokio::test]
+async fn administrators_are_emailed_once_a_day_about_a_hold_even_if_it_comes_and_goes() {
+    let (app, directory) = with_six_missing().await;
+    sign_in_admin(&app, ADA, Role::Administrator).await;
+    app.take_emails().await;
+    app.run_directory(DirectoryRequest::Preview).await;
+    assert!(app.take_emails().await.is_empty());
+
+    assert_eq!(alerts_of_next_run(&app, FakeDirectory::EVERY).await, 1);
+    assert_eq!(alerts_of_next_run(&app, FakeDirectory::EVERY).await, 0);
+
+    add_people(&directory, 6);
+    assert_eq!(alerts_of_next_run(&app, FakeDirectory::EVERY).await, 0);
+    for number in 0..6 {
+        directory.remove(&person(number));
+    }
+    assert_eq!(alerts_of_next_run(&app, FakeDirectory::EVERY).await, 0);
+    assert_eq!(alerts_of_next_run(&app, DAY).await, 1);
+}
+
+#[tokio::test]
+async fn hold_that_follows_a_confirmed_one_is_announced_at_once() {
+    let (app, directory) = with_six_missing().await;
+    sign_in_admin(&app, ADA, Role::Administrator).await;
+    assert_eq!(alerts_of_next_run(&app, FakeDirectory::EVERY).await, 1);
+    app.confirm_directory().await;
+    add_people(&directory, 6);
+    app.confirm_directory().await;
+
+    for number in 0..6 {
+        directory.remove(&person(number));
+    }
+
+    assert_eq!(alerts_of_next_run(&app, FakeDirectory::EVERY).await, 1);
 }

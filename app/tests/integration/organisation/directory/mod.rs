@@ -8,6 +8,7 @@ mod linked;
 mod owners;
 mod races;
 mod runs;
+mod settings;
 mod views;
 
 use postern_admin::{AccountQuery, AccountView};

@@ -1,6 +1,7 @@
 //! A directory run: read, plan, apply, and remember the result.
 
 mod administrators;
+mod alert;
 mod background;
 mod confirmation;
 mod planning;
@@ -141,6 +142,11 @@ impl DirectoryRun {
         });
         let run = self.active.end(run, report.as_ref(), self.service.admin.is_command_line()).await?;
         log(&run);
+        if let Some(report) = &report
+            && let Err(error) = self.announce_hold(report).await
+        {
+            tracing::error!(%error, "the administrators could not be emailed about a held directory run");
+        }
         Ok(RunResult { run, report })
     }
 

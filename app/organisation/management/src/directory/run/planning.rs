@@ -49,6 +49,7 @@ impl DirectoryRun {
     ) -> Result<Plan<'a>, InternalError> {
         let reserved = self.service.admin.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
         let mapped_groups = self.active.settings().groups.iter().map(|mapping| &mapping.name);
+        let time = self.service.admin.backend.time_bounds();
         let situation = Situation {
             accounts,
             reserved,
@@ -56,8 +57,10 @@ impl DirectoryRun {
             // If no account is linked, treat this as a first run again, because the portal may now be connected to a
             // different directory.
             is_first_run: self.active.is_first || accounts.iter().all(|account| account.entry.is_none()),
+            has_new_settings: self.active.has_new_settings,
             resolution: self.resolution(),
-            now: self.service.admin.backend.time_bounds().latest,
+            now: time.latest,
+            earliest: time.earliest,
         };
 
         let mut plan = plan::plan(entries, &situation);
