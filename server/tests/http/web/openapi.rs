@@ -155,9 +155,10 @@ async fn every_operation_has_id_summary_tag_and_responses() {
                 "{context}: {status}"
             );
             let problem = &response["content"]["application/problem+json"];
+            let is_failed_run = status == "502" && path.ends_with("/directory/runs");
             assert_eq!(
                 problem.is_object(),
-                status.starts_with('4') || status.starts_with('5') && path != "/readyz",
+                status.starts_with('4') || status.starts_with('5') && path != "/readyz" && !is_failed_run,
                 "{context}: {status}"
             );
             assert!(problem.is_null() || response["x-problem-types"][0].is_string(), "{context}: {status}");

@@ -127,13 +127,18 @@ async fn get_directory(admin: Management) -> ApiResult<Json<DirectoryDetails>> {
                 `status.running` is null.",
             headers(("Location" = String, description = "The path to poll for the state of the directory.")),
         ),
+        (status = BAD_GATEWAY, description = "The synchronisation has failed, usually because the directory could not \
+            be read, and `error` says why.", body = DirectoryRunResult),
         ErrorResponses<(TokenRoute, RunStart, StateChange, JsonBody)>,
     ),
 )]
 async fn start_run(admin: Management, Json(fields): Json<DirectoryRunFields>) -> ApiResult<Response> {
     let run = admin.directory().begin_run(fields.into_request()?).await?;
     Ok(match run.finish_in_background().await? {
-        Some(result) => Json(DirectoryRunResult::from(result)).into_response(),
+        Some(result) => {
+            let status = if result.run.failure.is_some() { StatusCode::BAD_GATEWAY } else { StatusCode::OK };
+            (status, Json(DirectoryRunResult::from(result))).into_response()
+        }
         None => (StatusCode::ACCEPTED, [(header::LOCATION, format!("{PREFIX}/directory"))]).into_response(),
     })
 }

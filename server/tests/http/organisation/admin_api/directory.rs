@@ -51,7 +51,8 @@ impl Api {
     async fn run(&self, body: Value) -> Value {
         let response = self.start(body).await;
         if response.status != 202 {
-            return response.expect(200);
+            let has_failed = response.json()["run"]["outcome"] == "failed";
+            return response.expect(if has_failed { 502 } else { 200 });
         }
         let state = self.state_after_run().await;
         json!({ "run": state["status"]["runs"][0], "report": state["report"] })
@@ -91,7 +92,7 @@ async fn slow_run_is_accepted_keeps_others_out_and_outlives_its_request() {
 }
 
 #[tokio::test]
-async fn unreadable_directory_is_a_failed_run() {
+async fn unreadable_directory_is_a_failed_run_with_status_502() {
     let api = Api::open().await;
     api.directory.set_error(Some(ReadError::new(ReadErrorKind::Credentials, "")));
     let run = &api.run(json!({ "action": "sync" })).await["run"];
