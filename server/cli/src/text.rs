@@ -29,8 +29,9 @@ pub fn json_line(value: &impl Serialize) -> String {
 pub fn invitation(invitation: &Invitation) -> String {
     let created: String = invitation.created_groups.iter().map(created_group).collect();
     let end = invitation.ends_at.as_ref().map_or_default(|at| format!("Access ends at {at}.\n"));
-    let Invitation { until, user_name, .. } = invitation;
-    format!("{created}{} is invited until {until}, as {user_name}.\n{end}", address(&invitation.address))
+    let Invitation { until, user_name, groups, .. } = invitation;
+    let groups = if groups.is_empty() { String::new() } else { format!("Their groups are: {}\n", list(groups)) };
+    format!("{created}{} is invited until {until}, as {user_name}.\n{groups}{end}", address(&invitation.address))
 }
 
 pub fn proposed_user_name(address: &EmailAddress, name: &UserName) -> String {

@@ -28,6 +28,8 @@ pub struct Invitee {
     pub user_name: Option<UserName>,
     /// The account's groups, sorted and without duplicates.
     pub groups: Vec<GroupName>,
+    /// Whether a person who is invited again loses the groups that are not in `groups`. Otherwise they keep them.
+    pub replaces_groups: bool,
     /// The language of the invitation email. With `None`, a person who is invited again keeps their earlier language.
     pub language: Option<Language>,
     /// The language of a new account if `language` is `None`.
@@ -46,6 +48,7 @@ impl Invitee {
             display_name: None,
             user_name: None,
             groups: Vec::new(),
+            replaces_groups: false,
             language: Some(language),
             default_language: language,
             ends_at: None,

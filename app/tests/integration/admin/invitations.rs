@@ -42,6 +42,40 @@ async fn find(app: &TestApp, search: &str, group: &str, status: &str) -> Vec<Str
 }
 
 #[tokio::test]
+async fn only_a_written_list_of_groups_replaces_those_of_an_earlier_invitation() {
+    let app = closed_portal().await;
+    let invitations = app.portal.admin.invitations();
+    let groups = async || {
+        let account = app.portal.admin.inspection().account(&ADA).await.done();
+        account.groups.iter().map(ToString::to_string).collect::<Vec<_>>()
+    };
+    let fields = |groups: &str| -> InviteeFields {
+        serde_json::from_value(json!({ "address": ADA, "groups": groups })).expect("fields")
+    };
+    let body = |groups| fields(groups).parse(&[], Language::English, &TimeZone::UTC).expect("an invitee");
+    invitations.invite(body("finance")).await.done();
+
+    invitations.import(&format!("email,name\n{ADA},Ada"), &[], Language::English, None).await.done();
+    assert_eq!(groups().await, ["finance"], "a file without the column");
+
+    import(&app, ADA).await.done();
+    assert_eq!(groups().await, ["finance", "staff"], "an import into a group");
+
+    app.advance(HOUR * 24);
+    let option = Invitee { groups: body("legal").groups, ..Invitee::new(body("").address, Language::English) };
+    invitations.invite(option).await.done();
+    invitations.invite_all(fields("ops").parse_list(Language::English, &TimeZone::UTC).done()).await.done();
+    assert_eq!(groups().await, ["finance", "legal", "ops", "staff"], "the command and the form");
+
+    app.advance(HOUR * 24);
+    import(&app, &format!("email,groups\n{ADA},legal")).await.done();
+    assert_eq!(groups().await, ["legal", "staff"], "a file with the column");
+
+    invitations.invite(body("ops")).await.done();
+    assert_eq!(groups().await, ["ops"], "the admin API");
+}
+
+#[tokio::test]
 async fn invitation_gives_the_account_its_names_and_groups() {
     let app = closed_portal().await;
     import(&app, &format!("address,name,username,groups\n{ADA},Ada Lovelace,countess,finance\n{BOB},,,")).await.done();
@@ -54,7 +88,8 @@ async fn invitation_gives_the_account_its_names_and_groups() {
 
     let bob = BOB.parse().expect("an address");
     assert_eq!(app.portal.admin.invitations().resend(&bob).await.done().groups.len(), 1);
-    let report = app.portal.admin.invitations().import(BOB, &[], Language::English, None).await.done();
+    let without_groups = format!("address,groups\n{BOB},");
+    let report = app.portal.admin.invitations().import(&without_groups, &[], Language::English, None).await.done();
     let lost =
         "\nPeople who were invited again lost these groups, which only their earlier invitation included: staff (1)";
     assert!(report.describe(1).ends_with(lost), "{report:?}");

@@ -14,7 +14,7 @@ use postern_identity::import::FileProblem;
 use serde_json::json;
 
 use super::invitees::InviteeFile;
-use super::service::{EarlierGroups, InvitationService, PlannedInvitation};
+use super::service::{InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::batches::{BATCH_SIZE, Batches};
 use crate::digest::plan_digest;
@@ -29,7 +29,6 @@ struct ImportPlan {
     /// The report so far, which lists the people who will not be invited.
     report: InvitationReport,
     digest: String,
-    earlier_groups: EarlierGroups,
 }
 
 impl ImportPlan {
@@ -96,9 +95,8 @@ impl InvitationService {
         self.commit_import(plan).await
     }
 
-    /// Invites a list of people like [`Self::import`]. Somebody who was invited before keeps their groups, unless the
-    /// list gives them groups. The only person in a list is never skipped, but invited or refused as by
-    /// [`Self::invite`].
+    /// Invites a list of people like [`Self::import`]. The only person in a list is never skipped, but invited or
+    /// refused as by [`Self::invite`].
     ///
     /// # Errors
     ///
@@ -108,7 +106,7 @@ impl InvitationService {
     }
 
     async fn commit_import(&self, plan: ImportPlan) -> Result<InvitationReport> {
-        let ImportPlan { trials, mut report, earlier_groups, .. } = plan;
+        let ImportPlan { trials, mut report, .. } = plan;
         let new_groups: Vec<_> = trials.iter().flat_map(|(_, it)| it.invitation.created_groups.clone()).collect();
         // One person's groups are created together with their invitation. More groups may not fit into a batch.
         if new_groups.len() > MAX_MEMBERSHIPS {
@@ -119,7 +117,7 @@ impl InvitationService {
         let invitees: Vec<_> = trials.into_iter().map(|(invitee, _)| invitee).collect();
         let mut batches = Batches::new(invitees.iter().map(|invitee| invitee.address.to_punycode()).collect());
         while let Some(batch) = batches.current() {
-            for sent in batches.advance(self.commit_invitations(&invitees[batch], earlier_groups).await)? {
+            for sent in batches.advance(self.commit_invitations(&invitees[batch]).await)? {
                 report.add(&sent.invitation, &sent.earlier_groups);
             }
         }
@@ -199,21 +197,21 @@ impl InvitationService {
         }
 
         let report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
-        self.try_rows(rows, report, EarlierGroups::Replace).await
+        self.try_rows(rows, report).await
     }
 
     async fn try_list(&self, invitees: Vec<Invitee>) -> Result<ImportPlan> {
         self.admin.require(SupportAccounts)?;
-        let (report, earlier_groups) = (InvitationReport::default(), EarlierGroups::KeepUnlessGiven);
+        let report = InvitationReport::default();
         if let [invitee] = invitees.as_slice() {
             self.require_for(invitee)?;
             let (trial, mut tx) = (self.for_trial(), self.admin.backend.begin());
             let mut shared = trial.begin_invitations(&mut tx, slice::from_ref(invitee)).await?;
-            let planned = trial.try_invitation(&mut tx, &mut shared, invitee, earlier_groups, &BTreeSet::new()).await?;
-            return self.plan(vec![(invitee.clone(), planned)], report, earlier_groups).await;
+            let planned = trial.try_invitation(&mut tx, &mut shared, invitee, &BTreeSet::new()).await?;
+            return self.plan(vec![(invitee.clone(), planned)], report).await;
         }
         let rows = invitees.into_iter().map(|invitee| (invitee.address.to_string(), invitee)).collect();
-        self.try_rows(rows, report, earlier_groups).await
+        self.try_rows(rows, report).await
     }
 
     /// Does a dry run of each invitation, without changing anything. Each row is a pair of a label, such as its line in
@@ -221,12 +219,7 @@ impl InvitationService {
     ///
     /// A dry run stores nothing, so this keeps track of what the earlier rows would use up or create: addresses, user
     /// names, emails and groups.
-    async fn try_rows(
-        &self,
-        rows: Vec<(String, Invitee)>,
-        mut report: InvitationReport,
-        earlier_groups: EarlierGroups,
-    ) -> Result<ImportPlan> {
+    async fn try_rows(&self, rows: Vec<(String, Invitee)>, mut report: InvitationReport) -> Result<ImportPlan> {
         let mut problems = Vec::new();
         let mut trials = Vec::new();
         let mut repetitions = Vec::new();
@@ -252,7 +245,7 @@ impl InvitationService {
                 }
 
                 let address = &invitee.address;
-                match trial.try_invitation(&mut tx, &mut shared, &invitee, earlier_groups, &taken).await {
+                match trial.try_invitation(&mut tx, &mut shared, &invitee, &taken).await {
                     Ok(staged) if staged.is_repetition => {
                         report.already_invited += 1;
                         repetitions.push((invitee, staged));
@@ -294,7 +287,7 @@ impl InvitationService {
         if !problems.is_empty() {
             return Err(AdminRefusal::invalid_file(problems).into());
         }
-        Ok(ImportPlan { repetitions, ..self.plan(trials, report, earlier_groups).await? })
+        Ok(ImportPlan { repetitions, ..self.plan(trials, report).await? })
     }
 
     /// Returns when each person's mailbox can next get an invitation, or `None` if it can get one now.
@@ -308,14 +301,13 @@ impl InvitationService {
         &self,
         trials: Vec<(Invitee, PlannedInvitation)>,
         mut report: InvitationReport,
-        earlier_groups: EarlierGroups,
     ) -> Result<ImportPlan> {
         let catalog = self.admin.registry.refresh().await?;
         let external = trials.iter().filter(|(invitee, _)| self.is_external(&invitee.address));
         report.external_addresses = external.map(|(_, it)| it.invitation.address.ascii_address.clone()).collect();
 
         let digest = import_digest(&trials, catalog.groups());
-        Ok(ImportPlan { trials, repetitions: Vec::new(), report, digest, earlier_groups })
+        Ok(ImportPlan { trials, repetitions: Vec::new(), report, digest })
     }
 }
 

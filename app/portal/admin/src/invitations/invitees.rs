@@ -100,6 +100,7 @@ impl InviteeFields {
             display_name: checked_display_name(name).map_err(|_| AdminRefusal::Invalid(Field::Name))?,
             user_name: read_optional(self.username.as_ref(), Field::Username, |text| text.parse().ok())?,
             groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups)?,
+            replaces_groups: non_blank(self.groups.as_ref()).is_some(),
             language: read_optional(self.language.as_ref(), Field::Language, |text| text.parse().ok())?,
             default_language,
             ends_at: non_blank(self.end_date.as_ref()).map(|text| parse_end_date(text, zone)).transpose()?,
@@ -108,7 +109,8 @@ impl InviteeFields {
     }
 
     /// Validates the fields like [`Self::parse`], but treats `address` as a pasted list of people. Returns at least one
-    /// person.
+    /// person. Somebody who was invited before gets the groups in addition to their own, because the form that has this
+    /// list does not show those.
     ///
     /// # Errors
     ///
@@ -130,7 +132,8 @@ impl InviteeFields {
         for entry in entries {
             let fields = Self { address: entry.address.to_string(), ..self.clone() };
             let invitee = fields.parse(&[], default_language, zone)?;
-            invitees.push(Invitee { display_name: invitee.display_name.or(entry.name), ..invitee });
+            let display_name = invitee.display_name.or(entry.name);
+            invitees.push(Invitee { display_name, replaces_groups: false, ..invitee });
         }
         Ok(invitees)
     }
@@ -182,8 +185,9 @@ enum Person {
 
 impl InviteeFile {
     /// Reads a CSV file of people. A file without a header is treated as a list of addresses. Everybody gets `groups`
-    /// in addition to the groups in their row, and `language` is the default language. If any row is invalid, returns
-    /// the problems of all rows.
+    /// in addition to the groups in their row, and `language` is the default language. Only a file with a column of
+    /// groups replaces the groups of people who were invited before. If any row is invalid, returns the problems of all
+    /// rows.
     pub fn read(
         text: &str,
         groups: &[GroupName],
@@ -214,6 +218,7 @@ impl InviteeFile {
         let is_from_directory =
             header.iter().any(|name| matches!(&*column_key(name), "userprincipalname" | "samaccountname"));
         let dates = DateColumn::new(table.values(END_DATE));
+        let replaces_groups = table.has(GROUPS);
         let people = table.convert(|row| match row.get(ADDRESS) {
             None if is_from_directory => Ok(Person::WithoutMailbox),
             Some(address) if !is_active(row)? => Ok(Person::Inactive { address: address.to_owned() }),
@@ -223,7 +228,7 @@ impl InviteeFile {
         let mut file = Self { rows: Vec::new(), skipped: Vec::new(), ignored_columns };
         for (line, person) in people {
             match person {
-                Person::Active(invitee) => file.rows.push((line, invitee)),
+                Person::Active(invitee) => file.rows.push((line, Invitee { replaces_groups, ..invitee })),
                 Person::Inactive { address } => {
                     file.skipped.push(FileProblem::new(&address, t!("import-skipped-inactive")));
                 }

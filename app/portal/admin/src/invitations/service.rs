@@ -55,15 +55,6 @@ impl PlannedInvitation {
     }
 }
 
-/// What an invitation does to the groups of somebody who was invited before.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum EarlierGroups {
-    /// Replace the person's groups with those of the new invitation. Imports from files do this, because a file
-    /// describes each person completely, and the import's report lists the groups that were removed.
-    Replace,
-    KeepUnlessGiven,
-}
-
 /// What the invitations of one transaction share.
 pub(super) struct SharedParts {
     issuer: Option<Issuer>,
@@ -104,8 +95,9 @@ impl Admin {
 impl InvitationService {
     /// Creates an invited account and emails its invitation, which lets the person sign in even if sign-up is closed.
     ///
-    /// Somebody who was invited before gets a new invitation. They keep their names, language and groups, unless
-    /// `invitee` gives new ones. Groups that do not exist are created, and the result names them.
+    /// Somebody who was invited before gets a new invitation. They keep their names and language, unless
+    /// `invitee` gives new ones, and their groups, unless it [replaces them](Invitee::replaces_groups). Groups that do
+    /// not exist are created, and the result names them.
     ///
     /// # Errors
     ///
@@ -113,7 +105,7 @@ impl InvitationService {
     /// name or groups, to invite an address outside the organisation, or to change an administrator's invitation.
     pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
         self.require_for(&invitee)?;
-        let mut sent = self.commit_invitations(slice::from_ref(&invitee), EarlierGroups::KeepUnlessGiven).await?;
+        let mut sent = self.commit_invitations(slice::from_ref(&invitee)).await?;
         Ok(sent.remove(0).invitation)
     }
 
@@ -207,11 +199,7 @@ impl InvitationService {
 
     /// Sends invitations in one commit. A commit can count only one email for each mailbox, so this stops before the
     /// second person who has the same mailbox.
-    pub(super) async fn commit_invitations(
-        &self,
-        invitees: &[Invitee],
-        earlier_groups: EarlierGroups,
-    ) -> Result<Vec<PlannedInvitation>> {
+    pub(super) async fn commit_invitations(&self, invitees: &[Invitee]) -> Result<Vec<PlannedInvitation>> {
         let mut mailboxes = BTreeSet::new();
         let count = invitees.iter().take_while(|it| mailboxes.insert(it.address.without_subaddress())).count();
         let invitees = &invitees[..count];
@@ -221,8 +209,7 @@ impl InvitationService {
                 let mut shared = self.begin_invitations(tx, invitees).await?;
                 let mut sent = Vec::new();
                 for invitee in invitees {
-                    let (edit, planned) =
-                        self.edit_for(tx, &mut shared, invitee, earlier_groups, &BTreeSet::new()).await?;
+                    let (edit, planned) = self.edit_for(tx, &mut shared, invitee, &BTreeSet::new()).await?;
                     self.admin.save(tx, edit).await?;
                     sent.push(planned);
                     self.admin.count_email_to(tx, &invitee.address).await?;
@@ -272,10 +259,9 @@ impl InvitationService {
         tx: &mut Transaction<'_>,
         shared: &mut SharedParts,
         invitee: &Invitee,
-        earlier_groups: EarlierGroups,
         taken: &BTreeSet<UserName>,
     ) -> Result<PlannedInvitation> {
-        let (edit, planned) = self.edit_for(tx, shared, invitee, earlier_groups, taken).await?;
+        let (edit, planned) = self.edit_for(tx, shared, invitee, taken).await?;
         self.admin.editor.claim_unique_keys(tx, &edit).await?;
         Ok(planned)
     }
@@ -286,7 +272,6 @@ impl InvitationService {
         tx: &mut Transaction<'_>,
         SharedParts { issuer, groups, inviters }: &mut SharedParts,
         invitee: &Invitee,
-        earlier_groups: EarlierGroups,
         taken: &BTreeSet<UserName>,
     ) -> Result<(UserEdit<'_>, PlannedInvitation)> {
         let issuer = *issuer;
@@ -316,9 +301,7 @@ impl InvitationService {
 
         let invitation = if !has_grants || self.admin.use_if_held(ManageAccounts) {
             self.check_may_invite(&invitee.address)?;
-            if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
-                replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;
-            }
+            give_groups(account_mut(&mut edit.user)?, &groups.ids, invitee.replaces_groups)?;
             self.apply_invitee(tx, &mut edit, invitee).await?;
             if let Some(ends_at) = new_end_date {
                 self.apply_end_date(&mut edit, ends_at).await?;
@@ -527,8 +510,9 @@ impl InvitationService {
     }
 }
 
-fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), AdminRefusal> {
-    account.organisation.replace_admin_groups(groups);
+fn give_groups(account: &mut Account, groups: &[GroupId], replaces: bool) -> Result<(), AdminRefusal> {
+    let kept = if replaces { &[] } else { account.organisation.groups.as_slice() };
+    account.organisation.replace_admin_groups(&[kept, groups].concat());
     if account.organisation.groups.len() > MAX_MEMBERSHIPS { Err(AdminRefusal::TooManyMemberships) } else { Ok(()) }
 }
 

@@ -307,7 +307,7 @@ async fn passkey_page_of_an_import_or_a_list_says_what_the_preview_says() {
     let list = [("address", "Tom.Jones@example.org, earlier@example.org"), ("groups", "staff")];
     let interrupted = browser.post_form(INVITE, &list).await;
     let text = browser.follow(interrupted).await.texts(".action-summary").concat();
-    assert!(text.contains("(tom.jones)") && text.contains("interns (1)"), "{text}");
+    assert!(text.contains("(tom.jones)") && text.contains("(earlier) · interns, staff"), "{text}");
 }
 
 /// Opens the console of a demo on `store`. Its administrator needs no passkey.
