@@ -1,15 +1,22 @@
 //! Parses and applies the end dates of accounts. Invitations, changes to accounts and the periodic upkeep all use this.
 
+use std::time::Duration;
+
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
+use postern_core::metrics;
 use postern_core::model::{TimeZone, Timestamp};
-use postern_identity::accounts::UserEdit;
+use postern_core::rules::settling::ClockReading;
+use postern_identity::accounts::{UserEdit, tables};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditLog};
 use postern_identity::import::quoted;
-use postern_identity::{ApiKeys, Suspension};
+use postern_identity::{ApiKeys, Backend, Suspension};
 
 use crate::admin::Admin;
 use crate::error::AdminRefusal;
+
+/// How long the portal must run past an end date that the settled time has not reached, before it disables the account.
+const CLOCK_CONFIRMATION: Duration = Duration::from_hours(24);
 
 /// Parses an end date, and returns the moment at which access ends. The text is either the last day of access, in the
 /// time zone `zone`, or an exact time (RFC 3339 §5.6).
@@ -55,6 +62,26 @@ impl EndDateChange {
         let [old, new] = [self.old, self.new].map(|time| time.map(|time| time.to_string()));
         admin.event(Action::EndDateChanged).change("ends_at", old.as_deref(), new.as_deref())
     }
+}
+
+/// Returns the time up to which end dates disable accounts. Disabling destroys app passwords and tokens, so it goes by
+/// the settled time, which a wrong clock cannot move. That time lags after downtime, however, and applications should
+/// not wait long for their logouts. So a date also counts once the portal has run past it for a day.
+pub(crate) async fn disabling_time(backend: &Backend) -> Result<Timestamp, InternalError> {
+    let time = backend.time_bounds();
+    if time.earliest == time.now {
+        return Ok(time.now);
+    }
+
+    let key = tables::clock_reading();
+    let reading = InternalError::skip_unreadable(backend.get(&key).await)?;
+    match reading.and_then(|reading| reading.running_time(time)) {
+        Some(elapsed) if elapsed >= CLOCK_CONFIRMATION => return Ok(time.earliest.max(time.now - CLOCK_CONFIRMATION)),
+        Some(_) => {}
+        // A full store must not keep the settled time from disabling anybody.
+        None => _ = metrics::best_effort("clock reading", backend.put(&key, &ClockReading::at(time), None).await),
+    }
+    Ok(time.earliest)
 }
 
 /// Disables an account if its end date has passed at `time`. This sets `disabled_at`, as an admin would, so only an

@@ -20,7 +20,7 @@ use postern_identity::{DeletionReason, Suspension};
 
 use crate::admin::Admin;
 use crate::attempt::named_account;
-use crate::end_date::disable_if_ended;
+use crate::end_date::{disable_if_ended, disabling_time};
 
 /// How long a follow-up is hidden from other workers while one worker runs it. A slow follow-up may therefore run
 /// twice, which is safe.
@@ -365,9 +365,9 @@ impl Upkeep {
     ///
     /// If one account fails, the error is logged and the others are still processed.
     pub async fn disable_ended_accounts(&self) -> Result<(), InternalError> {
-        let now = self.admin.backend.time_bounds().for_end_dates();
-        for id in self.admin.people.ended_by(now).await? {
-            metrics::best_effort("end dates", self.disable_ended_account(id, now).await);
+        let time = disabling_time(&self.admin.backend).await?;
+        for id in self.admin.people.ended_by(time).await? {
+            metrics::best_effort("end dates", self.disable_ended_account(id, time).await);
         }
         Ok(())
     }

@@ -11,6 +11,7 @@ use crate::harness::accounts::{BOB, DECADE, HOUR, MILLISECOND, MINUTE, email_acc
 use crate::harness::oidc::{Client, deliver_logouts, has_access, register};
 use crate::harness::{ADA, ResultExt, TestApp, address, sign_in_admin};
 use crate::organisation::management::roles::with_scopes;
+use crate::organisation::sso::app_passwords::{CALENDAR, WIKI, send};
 
 const NOTES: Client = Client { id: "notes", level: 1, who: None };
 
@@ -123,14 +124,37 @@ async fn api_key_that_an_address_already_had_ends_with_its_new_owner() {
 }
 
 #[tokio::test]
-async fn account_is_disabled_on_time_while_deletion_lags_after_long_downtime() {
+async fn account_is_disabled_once_the_portal_has_run_for_a_day_after_long_downtime() {
     let app = TestApp::open().await;
     email_account(&app).await;
-    set_end_date(&app, app.now() + HOUR * 24).await;
+    let stopped_at = app.now();
+    set_end_date(&app, stopped_at + HOUR * 24 * 200).await;
+    let started_at = stopped_at + HOUR * 24 * 365;
 
-    app.with_wrong_clock(app.now() + HOUR * 24 * 365, Box::pin(state_after_upkeep(&app))).await;
+    for (hours, state) in [(0, LifecycleState::Active), (23, LifecycleState::Active), (24, LifecycleState::Disabled)] {
+        app.clock.set(started_at + HOUR * hours);
+        app.portal.backend.store.settled_time().set(stopped_at + HOUR * hours * 2);
+        assert_eq!(state_after_upkeep(&app).await, state, "after {hours} hours");
+    }
+}
 
-    assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().state, LifecycleState::Disabled);
+#[tokio::test]
+async fn clock_that_is_a_year_ahead_now_and_then_ends_nothing() {
+    let app = TestApp::open().await;
+    let password = email_account(&app).await.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
+    set_end_date(&app, app.now() + HOUR * 24 * 200).await;
+
+    for _ in 0..3 {
+        let upkeep = async {
+            assert!(send(&app, WIKI, &password).await.is_err(), "the end date refuses by the clock");
+            state_after_upkeep(&app).await
+        };
+        let state = app.with_wrong_clock(app.now() + HOUR * 24 * 365, Box::pin(upkeep)).await;
+        assert_eq!(state, LifecycleState::Active);
+        app.advance(HOUR * 24 * 3);
+    }
+
+    assert!(send(&app, WIKI, &password).await.is_ok());
 }
 
 #[tokio::test]

@@ -243,7 +243,7 @@ impl Applier {
 
         if enables {
             account.organisation.accept_return();
-            if edit.user.has_ended(tx.time_bounds().for_end_dates()) {
+            if edit.user.has_ended(tx.time_bounds().earliest) {
                 // The account's end date has passed, so disable it now. The periodic upkeep would normally have done
                 // that, but it skips accounts that the directory has disabled.
                 assurance::disable(&mut edit.user, tx.now);

@@ -177,19 +177,6 @@ pub struct TimeBounds {
     pub latest: Timestamp,
 }
 
-impl TimeBounds {
-    /// If the clock is further ahead of the settled time than this, it is taken to be wrong. No portal is stopped for
-    /// that long.
-    const MAX_DOWNTIME: Duration = Duration::from_hours(400 * 24);
-
-    /// Returns the time by which accounts are disabled at their end date. That is the clock, so that applications hear
-    /// of it on time after downtime too. Only an admin can undo the disabling, however, so a clock that is years ahead
-    /// is not followed.
-    pub fn for_end_dates(self) -> Timestamp {
-        if self.earliest.until(self.now) > Self::MAX_DOWNTIME { self.earliest } else { self.now }
-    }
-}
-
 /// Assumes that the clock is right, so that all three times are equal.
 impl From<Timestamp> for TimeBounds {
     fn from(now: Timestamp) -> Self {

@@ -51,6 +51,27 @@ impl Settling {
     }
 }
 
+/// A reading of a clock that is ahead of the settled time. The settled time is then catching up at a fixed rate, so it
+/// measures how long the portal has run since the reading, even across restarts.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct ClockReading {
+    clock: Timestamp,
+    settled: Timestamp,
+}
+
+impl ClockReading {
+    /// Returns the reading at `time`.
+    pub const fn at(time: TimeBounds) -> Self {
+        Self { clock: time.now, settled: time.earliest }
+    }
+
+    /// Returns how long the portal has run since this reading, or `None` if the clock has jumped in the meantime.
+    pub fn running_time(self, time: TimeBounds) -> Option<Duration> {
+        let elapsed = self.settled.until(time.earliest) / MAX_RATE;
+        (time.now.abs_diff(self.clock + elapsed) <= TOLERANCE).then_some(elapsed)
+    }
+}
+
 /// The settled time of a store, as this process knows it. Clones share the value. Until a value is set, the clock is
 /// assumed to be right.
 #[derive(Clone, Debug, Default)]

@@ -11,6 +11,7 @@ use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::model::{ActivityCategory, Event, FactorKind, Network, Timestamp, User, UserId, UserName};
 use postern_core::port::{Key, PORTAL_SLOT};
+use postern_core::rules::settling::ClockReading;
 use postern_core::seal::LookupKey;
 
 use super::records::{
@@ -137,6 +138,11 @@ pub fn second_factor_required_since() -> RecordKey<Timestamp> {
 /// not know which accounts were used after it was made.
 pub fn deleting_unused_since() -> RecordKey<Timestamp> {
     RecordKey::new(Key::identity_slot(DERIVED), "unused-began", KIB)
+}
+
+/// The first reading of the clock since it last jumped ahead of the settled time.
+pub fn clock_reading() -> RecordKey<ClockReading> {
+    RecordKey::new(Key::identity_slot(DERIVED), "clock-reading", KIB)
 }
 
 /// The ids of the enabled administrators.

@@ -71,7 +71,7 @@ impl DirectoryRun {
     /// Returns the accounts in `ids` that stay disabled even if the directory enables them, because an admin has
     /// disabled them or their end date has passed.
     async fn kept_disabled(&self, ids: &[UserId]) -> Result<HashSet<UserId>, InternalError> {
-        let now = self.service.admin.backend.time_bounds().for_end_dates();
+        let now = self.service.admin.now();
         let is_kept =
             |user: &User| user.has_ended(now) || user.account.as_ref().is_some_and(|it| it.disabled_at.is_some());
         let accounts = self.service.admin.repository.load_accounts(ids).await?;
