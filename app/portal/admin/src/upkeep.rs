@@ -16,7 +16,7 @@ use postern_identity::accounts::{ActivityLog, address_of, announce_expiries, las
 use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditSubject, merge_failures};
 use postern_identity::people::{LifecycleState, PersonRow};
-use postern_identity::{DeletionReason, Suspension};
+use postern_identity::{DeletionReason, Suspension, unused_cutoff};
 
 use crate::admin::Admin;
 use crate::attempt::named_account;
@@ -390,21 +390,12 @@ impl Upkeep {
     /// Deletes the accounts that nobody has used for `accounts.delete_unused_after`. An account is kept if it is
     /// invited or disabled, has a role or an end date, or is linked to the directory.
     ///
-    /// The period starts no earlier than the first call with that setting, so that switching it on deletes nobody
-    /// immediately. A failure for one account is only logged.
+    /// A failure for one account is only logged.
     pub async fn delete_unused_accounts(&self) -> Result<(), InternalError> {
-        let key = tables::deleting_unused_since();
-        let TimeBounds { earliest, latest, .. } = self.admin.backend.time_bounds();
-        let began = self.admin.backend.get(&key).await?;
-
-        let since = match (self.admin.backend.settings.delete_unused_after, began) {
-            (Some(period), Some(began)) if began + period <= earliest => earliest - period,
-            (Some(_), _) if began.is_none_or(|began| began > latest) => {
-                return self.admin.backend.put(&key, &latest, None).await;
-            }
-            (None, Some(_)) => return self.admin.backend.remove(&key).await,
-            _ => return Ok(()),
-        };
+        let backend = &self.admin.backend;
+        let cutoff =
+            unused_cutoff(backend, &tables::deleting_unused_since(), backend.settings.delete_unused_after).await?;
+        let Some(since) = cutoff else { return Ok(()) };
 
         for id in self.admin.people.absent_since(since).await? {
             metrics::best_effort("deletion of an unused account", self.delete_if_unused(id, since).await);

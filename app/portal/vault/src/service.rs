@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::metrics::best_effort;
-use postern_core::model::{Network, TimeBounds, Timestamp};
+use postern_core::model::{Network, Timestamp};
 use postern_core::port::Window;
-use postern_identity::Backend;
 use postern_identity::schedule::Schedule;
+use postern_identity::{Backend, unused_cutoff};
 
 use super::entry::{Changes, EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
 use super::error::{Result, VaultRefusal};
@@ -233,28 +233,8 @@ impl Vaults {
 
     /// Recomputes total quota usage and deletes vaults idle for longer than `unused_ttl`. Returns the number deleted.
     pub async fn sweep(&self) -> Result<usize, InternalError> {
-        let idle_cutoff = self.idle_cutoff().await?;
+        let idle_cutoff = unused_cutoff(&self.backend, &tables::expiry_enabled(), self.unused_ttl).await?;
         self.repository.sweep(idle_cutoff).await
-    }
-
-    /// Returns the cut-off time for deleting unused vaults: a vault is deleted if it has not been used since then.
-    /// Returns `None` if automatic deletion is off, or has been on for less than `unused_ttl`.
-    async fn idle_cutoff(&self) -> Result<Option<Timestamp>, InternalError> {
-        let key = tables::expiry_enabled();
-        let Some(ttl) = self.unused_ttl else {
-            self.backend.remove(&key).await?;
-            return Ok(None);
-        };
-
-        let TimeBounds { earliest, latest, .. } = self.backend.time_bounds();
-        let since = match self.backend.get(&key).await? {
-            Some(at) if at <= latest => at,
-            _ => {
-                self.backend.put(&key, &latest, None).await?;
-                latest
-            }
-        };
-        Ok((earliest >= since + ttl).then_some(earliest - ttl))
     }
 
     /// Returns whether the vault's `last_used_at` needs an update, because it is a day old or in the future. Always

@@ -6,6 +6,7 @@ use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::Timestamp;
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
+use postern_identity::UnusedPeriod;
 
 use super::entry::{Entry, UserHash};
 use super::records::{PageNumber, VaultRecord};
@@ -55,8 +56,8 @@ pub(super) fn last_count() -> RecordKey<Timestamp> {
     RecordKey::new(SHARED_SLOT, "counted-at", KIB)
 }
 
-/// Returns the store key of the time when automatic deletion of unused vaults was turned on. A vault's idle period
-/// starts no earlier than that time, because Postern did not record reads before it.
-pub(super) fn expiry_enabled() -> RecordKey<Timestamp> {
+/// Returns the store key of the time when automatic deletion of unused vaults was turned on or shortened. A vault's
+/// idle period starts no earlier than that time, because Postern records no reads while the deletion is off.
+pub(super) fn expiry_enabled() -> RecordKey<UnusedPeriod> {
     RecordKey::new(SHARED_SLOT, "unused-began", KIB)
 }

@@ -61,6 +61,7 @@ pub mod search;
 mod services;
 pub mod sessions;
 pub mod settings;
+mod unused;
 mod verification;
 
 pub use api_keys::{ApiKeys, HandOver, Suspension};
@@ -71,6 +72,7 @@ pub use code_slot::CodeSlot;
 pub use deletion::{AccountDeletion, DeletionReason};
 pub use grants::{Device, DeviceView, Grants, SessionsOnly};
 pub use services::{IdentityParts, IdentityServices};
+pub use unused::{UnusedPeriod, unused_cutoff};
 pub use verification::{Passed, VerificationRequest, Verifier};
 
 translations!();

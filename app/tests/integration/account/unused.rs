@@ -156,3 +156,25 @@ async fn account_created_from_visitor_session_expires_when_unused() {
     app.advance(MONTH);
     assert!(!is_same_account(&sign_in(&app).await, &visitor));
 }
+
+#[tokio::test]
+async fn shortening_the_period_starts_the_count_again_and_lengthening_it_does_not() {
+    let months = |count| Settings { delete_unused_after: Some(MONTH * count), ..Settings::default() };
+    let app = start(months(12)).await;
+    email_account(&app).await;
+    app.advance(MONTH * 6);
+    let exists = async |app: &TestApp| {
+        delete_unused(app).await;
+        app.portal.admin.inspection().account(&ADA).await.is_ok()
+    };
+
+    let app = app.restarted(months(1)).await;
+    assert!(exists(&app).await);
+    app.advance_to_just_before(MONTH);
+    assert!(exists(&app).await);
+
+    let app = app.restarted(months(2)).await;
+    assert!(exists(&app).await);
+    app.advance(MONTH + MINUTE);
+    assert!(!exists(&app).await);
+}

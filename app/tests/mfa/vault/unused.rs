@@ -126,3 +126,16 @@ async fn interrupted_cleanup_of_unused_vaults_is_completed_by_the_next_run() {
         app.add_entries("bob", &["a"]).await;
     }
 }
+
+#[tokio::test]
+async fn shortening_the_period_does_not_delete_vaults_immediately() {
+    let app = app().await;
+    app.add_entries("ada", &["a"]).await;
+    app.advance(10 * DAY);
+
+    let app = app.with_vaults(|vaults| vaults.with_unused_ttl(Some(DAY)));
+    assert_eq!(sweep(&app).await, 0);
+
+    app.advance(DAY);
+    assert_eq!(sweep(&app).await, 1);
+}

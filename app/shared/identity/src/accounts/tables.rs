@@ -18,6 +18,7 @@ use super::records::{
     AddressEntry, CredentialEntry, EmailRecord, FollowUp, GrantIndex, InvitationTicket, RecoveryTicket, SetupLink,
 };
 use crate::people::tables::DERIVED;
+use crate::unused::UnusedPeriod;
 
 /// The name that is used in the store key of every user record. The user's ID is in the key's slot.
 pub const USER: &str = "user";
@@ -134,9 +135,9 @@ pub fn second_factor_required_since() -> RecordKey<Timestamp> {
     RecordKey::new(Key::identity_slot("accounts"), "second-factor-required", KIB)
 }
 
-/// The time at which `accounts.delete_unused_after` was turned on. A restore resets this time, because a backup does
-/// not know which accounts were used after it was made.
-pub fn deleting_unused_since() -> RecordKey<Timestamp> {
+/// The time at which `accounts.delete_unused_after` was turned on or shortened. A restore resets this time, because a
+/// backup does not know which accounts were used after it was made.
+pub fn deleting_unused_since() -> RecordKey<UnusedPeriod> {
     RecordKey::new(Key::identity_slot(DERIVED), "unused-began", KIB)
 }
 
