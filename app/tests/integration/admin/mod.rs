@@ -5,6 +5,7 @@ mod end_dates;
 mod expiry_notices;
 mod invitations;
 mod issuers;
+mod last_use;
 mod leavers;
 mod long_lists;
 pub mod support;

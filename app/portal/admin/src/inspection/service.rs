@@ -11,7 +11,7 @@ use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp
 use postern_core::rules::{SessionTimeouts, level};
 use postern_identity::Device;
 use postern_identity::accounts::records::EmailRecord;
-use postern_identity::accounts::{FoundAccount, address_of};
+use postern_identity::accounts::{FoundAccount, address_of, last_seen};
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::people::{AccountFilter, AccountSort, AccountStatus, LifecycleState, PeoplePage, StatusFilter};
 use serde::{Deserialize, Serialize};
@@ -125,7 +125,7 @@ impl Admin {
     ) -> Result<Option<AccountSummary>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
         let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
-        let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
+        let last_seen = last_seen(user, self.backend.time_bounds().latest);
         let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
 
         Ok(Some(AccountSummary {

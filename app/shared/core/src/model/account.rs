@@ -61,6 +61,10 @@ pub struct Account {
     pub created_at: Timestamp,
     /// When the last sign-in took place; initially the time of creation.
     pub last_sign_in: Timestamp,
+    /// The last use of any of the account's sessions and app passwords, as of the last change to the record. It is kept
+    /// here because those lose their own times when they end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_seen_at: Option<Timestamp>,
     /// When the account was last used, which is when its record was last written.
     pub last_active_at: Timestamp,
     /// The language of the account's pages and emails.
@@ -145,6 +149,7 @@ impl Account {
             address_history: Vec::new(),
             created_at: now,
             last_sign_in: now,
+            last_seen_at: None,
             last_active_at: now,
             language,
             required_level: FactorLevel::Mail,
@@ -332,6 +337,7 @@ mod tests {
             address_history: _,
             created_at: _,
             last_sign_in: _,
+            last_seen_at: _,
             last_active_at: _,
             language: _,
             required_level: _,

@@ -18,7 +18,7 @@ use super::effects::{Effects, Recorders};
 use super::issuers::complete_enrolment;
 use super::policy::AccountPolicy;
 use super::privileges::{Privileges, check_session};
-use super::records::{ApiKeyFollowUp, FollowUp, last_written};
+use super::records::{ApiKeyFollowUp, FollowUp, last_seen, last_written};
 use super::repository::UserRepository;
 use super::role_alerts::alert_administrators;
 use super::tables;
@@ -83,6 +83,10 @@ impl AccountEditor {
     /// through the transaction does that.
     pub fn edit_of(&self, id: UserId, mut user: User, now: Timestamp) -> UserEdit<'_> {
         self.backend.settings.session_timeouts.remember(&mut user, now);
+        let last_seen_at = last_seen(&user, self.backend.time_bounds_at(now).latest);
+        if let Some(account) = &mut user.account {
+            account.last_seen_at = last_seen_at;
+        }
         let before = Box::new(Derived::of(&user, now));
         user.factors.retain(|factor| !factor.has_expired(now));
         UserEdit { id, user, effects: self.effects(id, now), session: None, before, restored_since: None }

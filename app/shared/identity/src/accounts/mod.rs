@@ -60,5 +60,5 @@ pub use policy::{AccountPolicy, Level3Rules};
 pub use privileges::Privileges;
 pub(crate) use privileges::{check_session, is_superseded};
 pub use rebuild::rebuild_derived;
-pub use records::last_written;
+pub use records::{last_seen, last_written};
 pub use repository::{FoundAccount, UserRepository};

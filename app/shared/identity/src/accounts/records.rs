@@ -191,3 +191,12 @@ impl RecoveryTicket {
 pub fn last_written(user: &User) -> Option<Timestamp> {
     user.account.as_ref().map(|account| account.last_active_at)
 }
+
+/// Returns when a session or an app password of an account was last used, even if it has ended since. Times after
+/// `latest` are ignored, because a wrong clock has written them.
+pub fn last_seen(user: &User, latest: Timestamp) -> Option<Timestamp> {
+    let account = user.account.as_ref()?;
+    let sessions = user.sessions.iter().filter_map(|session| Some(session.origin.as_ref()?.seen_at));
+    let passwords = account.organisation.app_passwords.iter().filter_map(|it| Some(it.last_use.as_ref()?.at));
+    sessions.chain(passwords).chain(account.last_seen_at).filter(|at| !at.is_ahead_of(latest)).max()
+}
