@@ -124,14 +124,13 @@ impl Upkeep {
     }
 
     /// Marks an account's invitation as revoked if it was withdrawn, for example because its sender lost their role.
-    /// Such an invitation has already stopped working. This also removes the account's groups, and makes the revocation
-    /// visible in lists and in the audit log.
+    /// Such an invitation has already stopped working. This makes the revocation visible in lists and in the audit log.
     async fn revoke_if_withdrawn(&self, id: UserId) -> Result<()> {
         self.admin
             .backend
             .transact(async |tx| {
                 let Some(mut edit) = self.admin.editor.edit(tx, id).await? else { return tx.rollback_with(()) };
-                if !end_withdrawn_invitation(&self.admin.backend, tx, &mut edit).await? {
+                if !end_withdrawn_invitation(tx, &mut edit).await? {
                     return tx.rollback_with(());
                 }
 

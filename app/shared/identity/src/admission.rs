@@ -102,10 +102,7 @@ pub async fn revoke_invitation(
 ) -> Result<(), InternalError> {
     let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
     let Some(invitation) = &mut account.invitation else { return Ok(()) };
-    invitation.is_revoked = true;
-    invitation.is_from_administrator = false;
-    invitation.issuer = None;
-    invitation.resent_by = None;
+    *invitation = PendingInvitation { is_from_administrator: false, ..revoked(*invitation) };
     account.organisation.replace_admin_groups(&[]);
     if account.organisation.directory.is_none() {
         account.user_name = user_names::generate(backend, tx, edit.id, &address).await?;
@@ -113,23 +110,27 @@ pub async fn revoke_invitation(
     Ok(())
 }
 
+const fn revoked(invitation: PendingInvitation) -> PendingInvitation {
+    PendingInvitation { is_revoked: true, issuer: None, resent_by: None, ..invitation }
+}
+
 /// Ends an invitation if the admin who sent it has withdrawn their backing, for example by losing their role. Returns
 /// whether the invitation was changed.
 ///
-/// If that admin is the original inviter, the invitation is revoked. If that admin only sent the invitation again, the
-/// invitation merely expires.
+/// If that admin is the original inviter, the invitation is revoked. The account keeps its user name and its groups,
+/// which give nothing until an administrator invites the person again. If that admin only sent the invitation again,
+/// the invitation merely expires.
 ///
 /// # Errors
-/// Fails if a sender's account is unreadable, or the invitation cannot be revoked.
+/// Fails if a sender's account is unreadable.
 pub async fn end_withdrawn_invitation(
-    backend: &Backend,
     tx: &mut Transaction<'_>,
     edit: &mut UserEdit<'_>,
 ) -> Result<bool, InternalError> {
     let invitation = edit.user.account.as_mut().and_then(|account| account.invitation.as_mut());
     let Some(invitation) = invitation else { return Ok(false) };
     if is_withdrawn(tx, invitation.issuer).await? {
-        revoke_invitation(backend, tx, edit).await?;
+        *invitation = revoked(*invitation);
         return Ok(true);
     }
     if is_withdrawn(tx, invitation.resent_by).await? {

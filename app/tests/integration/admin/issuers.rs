@@ -7,7 +7,7 @@ use postern_core::factor::passkey;
 use postern_core::model::{Language, Network, Permission, Refusal, Role, Secret};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
-use postern_identity::people::LifecycleState;
+use postern_identity::people::{AccountStatus, LifecycleState};
 use postern_management::Management;
 use postern_testing::{Authenticator, MemoryStore};
 
@@ -128,8 +128,32 @@ async fn invitations_and_recovery_links_end_with_the_role_of_their_issuer() {
         );
 
         app.portal.upkeep.catch_up().await.expect("a store");
-        assert_eq!(admin.inspection().account(&GRACE).await.done().groups, [], "{end}");
+        let grace = admin.inspection().account(&GRACE).await.done();
+        assert_eq!((grace.status, grace.groups.len()), (AccountStatus::InvitationRevoked, 1), "{end}");
         assert!(is_admitted(&app, BOB).await, "{end}");
+    }
+}
+
+#[tokio::test]
+async fn invitee_of_a_leaver_keeps_name_and_groups_which_only_an_administrator_gives_again() {
+    for groups in [staff(GRACE).groups, Vec::new()] {
+        let app = TestApp::open().await;
+        let admin = &app.portal.admin;
+        let user_name = Some("hopper".parse().expect("a name"));
+        let invitee = Invitee { user_name, groups: groups.clone(), ..staff(GRACE) };
+        administrator(&app).await.invitations().invite(invitee).await.done();
+        let help_desk = sign_in_admin(&app, ADA, Role::HelpDesk).await.0.as_admin().await.expect("a role");
+
+        admin.accounts().disable(&ROGUE).await.done();
+        app.portal.upkeep.catch_up().await.expect("a store");
+
+        let refusal = help_desk.invitations().invite_again(&GRACE).await.refusal();
+        assert_eq!(refusal, AdminRefusal::AdministratorsInvitation);
+        assert!(!is_admitted(&app, GRACE).await);
+
+        let invitation = admin.invitations().invite_again(&GRACE).await.done();
+        assert_eq!((invitation.user_name.as_str(), invitation.groups), ("hopper", groups));
+        assert!(is_admitted(&app, GRACE).await);
     }
 }
 
@@ -144,11 +168,11 @@ async fn restore_repeats_the_withdrawal_of_a_former_admin() {
     let report = restore_over(&*store, &backup, app.now()).await.expect("a restore");
     let restored = app.over(store).await;
     restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
-    let groups = async || restored.portal.admin.inspection().account(&GRACE).await.done().groups;
-    assert_eq!(groups().await.len(), 1);
+    let status = async || restored.portal.admin.inspection().account(&GRACE).await.done().status;
+    assert_eq!(status().await, AccountStatus::Invited);
 
     restored.portal.upkeep.catch_up().await.expect("a store");
-    assert_eq!(groups().await, []);
+    assert_eq!(status().await, AccountStatus::InvitationRevoked);
 }
 
 #[tokio::test]
@@ -178,7 +202,8 @@ async fn invitations_and_recovery_links_end_with_the_token_that_issued_them() {
         assert!(!is_admitted(&app, GRACE).await, "{end}");
 
         app.portal.upkeep.catch_up().await.expect("a store");
-        assert_eq!(admin.inspection().account(&GRACE).await.done().groups, [], "{end}");
+        let grace = admin.inspection().account(&GRACE).await.done();
+        assert_eq!((grace.status, grace.groups.len()), (AccountStatus::InvitationRevoked, 1), "{end}");
         assert!(is_admitted(&app, BOB).await, "{end}");
     }
 }

@@ -414,7 +414,7 @@ impl InvitationService {
             return Err(Refusal::AccountDisabled.into());
         }
         self.admin.check_target(&edit.user)?;
-        end_withdrawn_invitation(&self.admin.backend, tx, &mut edit).await?;
+        end_withdrawn_invitation(tx, &mut edit).await?;
         Ok(Some(edit))
     }
 
