@@ -15,6 +15,7 @@ mod check;
 mod check_config;
 mod commands;
 mod confirmation;
+mod departure;
 mod dev_cert;
 mod doctor;
 mod health;

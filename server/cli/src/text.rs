@@ -1,7 +1,6 @@
 //! Formats replies for a terminal.
 
 use itertools::Itertools;
-use postern_admin::Losses;
 use postern_admin::{
     AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, Field, Invitation,
     IssuedRecoveryLink,
@@ -164,27 +163,6 @@ pub fn address(DisplayAddress { address, ascii_address }: &DisplayAddress) -> St
         Some((_, domain)) if !address.is_ascii() => sanitize(&format!("{address} ({domain})")),
         _ => sanitize(address),
     }
-}
-
-/// Confirms that an account's access has ended, and names the applications that Postern could not notify because they
-/// have no back-channel logout. `None` means that those applications could not be listed.
-pub fn access_ended(losses: Option<&Losses>) -> String {
-    let Some(losses) = losses else {
-        return "Done.\n\
-             Could not list the applications without a back-channel logout URI. Postern cannot sign people out \
-             of those, so check the account's sessions in each of them.\n"
-            .to_owned();
-    };
-
-    let warning = |name: &String| {
-        format!(
-            "{name} has no back-channel logout URI, so Postern cannot sign people out of it: end the account's \
-         sessions there."
-        )
-    };
-    let password = |name: &String| format!("The person may know the password of the shared account {name}: change it.");
-    let sessions = losses.applications_without_logout.iter().map(warning);
-    lines(std::iter::once("Done.".to_owned()).chain(sessions).chain(losses.shared_accounts.iter().map(password)))
 }
 
 pub fn accounts(accounts: &[AccountSummary]) -> String {

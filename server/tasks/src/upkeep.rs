@@ -21,6 +21,8 @@ const ACTIVITY_INTERVAL: Duration = Duration::from_hours(24);
 const SCHEDULE_INTERVAL: Duration = Duration::from_mins(1);
 /// How often to disable the accounts whose end date has passed.
 const END_DATE_INTERVAL: Duration = Duration::from_mins(1);
+/// How often to look for departures that the administrators have not been told of.
+const DEPARTURE_INTERVAL: Duration = Duration::from_mins(1);
 /// How often the in-memory list of people is updated, if it has been loaded.
 const PEOPLE_INTERVAL: Duration = Duration::from_secs(30);
 /// The time limit for `finish`, so that a store outage cannot delay the exit.
@@ -30,6 +32,7 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 pub fn schedule(tasks: &mut Tasks, upkeep: Upkeep, maintenance: Maintenance) {
     tasks.add(run_follow_ups(upkeep.clone()));
     tasks.add(disable_ended_accounts(upkeep.clone()));
+    tasks.add(send_departure_notices(upkeep.clone()));
     tasks.add(follow_people(upkeep.clone()));
     tasks.add(record_failures(upkeep.clone()));
     tasks.add(erase_expired_activity(upkeep.clone()));
@@ -53,6 +56,13 @@ async fn disable_ended_accounts(upkeep: Upkeep) {
     loop {
         sleep(END_DATE_INTERVAL).await;
         best_effort("end dates", upkeep.disable_ended_accounts().await);
+    }
+}
+
+async fn send_departure_notices(upkeep: Upkeep) {
+    loop {
+        sleep(DEPARTURE_INTERVAL).await;
+        best_effort("departure notice", upkeep.send_departure_notices().await);
     }
 }
 
@@ -81,8 +91,8 @@ async fn erase_expired_activity(upkeep: Upkeep) {
     }
 }
 
-/// Runs the hourly account maintenance: corrects the stored times of email codes, sends notices of upcoming expiries,
-/// and deletes unused accounts.
+/// Runs the hourly account maintenance: corrects the stored times of email codes, sends notices of upcoming expiries
+/// and end dates, and deletes unused accounts.
 async fn maintain_accounts(upkeep: Upkeep) {
     let mut schedule = Schedule::new(upkeep.admin.backend.clone(), "accounts");
     let settings = format!("{:?}", upkeep.admin.backend.settings.delete_unused_after);
@@ -90,6 +100,7 @@ async fn maintain_accounts(upkeep: Upkeep) {
         let job = async {
             best_effort("correction of email code times", upkeep.correct_email_code_times().await);
             best_effort("expiry notice", upkeep.announce_expiries().await);
+            best_effort("departure notice", upkeep.announce_end_dates().await);
             best_effort("deletion of unused accounts", upkeep.delete_unused_accounts().await).is_some()
         };
         schedule.run_if_due(MAINTENANCE_INTERVAL, &settings, Box::pin(job)).await;

@@ -1,10 +1,12 @@
 //! `/admin/tokens`: the admin's own tokens for the admin API.
 
+use postern_admin::{Departure, Ending};
 use postern_core::model::{AdminToken, Permission};
 use postern_management::NewAdminToken;
 use postern_web::ui::path::API_REFERENCE;
 use strum::VariantArray as _;
 
+use crate::person::consequences::MAX_NAMED;
 use crate::prelude::*;
 use crate::trial::tried_form;
 
@@ -37,7 +39,8 @@ async fn load_new(admin: Management, frame: Frame) -> UiResult {
 async fn load_revoke(admin: Management, frame: Frame) -> UiResult {
     admin.admin_tokens().owner()?;
     let token = own_token(&extract().await?, &requested_id())?;
-    Ok(page_reply(t!("console-revoke-admin-token"), revoke_view(frame, &token)))
+    let departure = admin.departures().of(admin.actor().id.as_slice(), Ending::AdminToken(token.id)).await?;
+    Ok(page_reply(t!("console-revoke-admin-token"), revoke_view(frame, &token, &departure)))
 }
 
 /// Looks up an admin token by its ID among the tokens of the signed-in account. Expired tokens are found too.
@@ -173,16 +176,17 @@ pub fn created_view(frame: Frame, secret: String) -> AnyView {
     .into_any()
 }
 
-pub fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
+pub fn revoke_view(frame: Frame, token: &AdminToken, departure: &Departure) -> AnyView {
     let title = t!("console-revoke-admin-token", "question", name = token.name.as_str());
     let hidden = vec![(field!(Revoke.token), token.id.to_string())];
     let scopes = scopes(token);
+    let items = departure.describe_issued(MAX_NAMED);
     view! {
         <ConsolePage frame title>
             <Form action=Revoke::PATH hidden label=t!("console-revoke-admin-token") kind=Kind::Danger cancel=LIST.path()>
                 <p>{t!("console-revoke-admin-token", "text")}</p>
                 {scopes}
-                <p>{t!("console-revoke-admin-token", "issued")}</p>
+                <Bullets items />
             </Form>
         </ConsolePage>
     }

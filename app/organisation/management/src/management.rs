@@ -2,8 +2,8 @@
 
 use http::request::Parts;
 use postern_admin::{
-    AccountService, Admin, AdminRefusal, ApiKeyService, Attempt, AuditService, DiagnosisService, InspectionService,
-    InvitationService,
+    AccountService, Admin, AdminRefusal, ApiKeyService, Attempt, AuditService, Departures, DiagnosisService,
+    InspectionService, InvitationService,
 };
 use postern_core::model::{FactorId, Permission, TimeZone};
 use postern_directory::DirectorySync;
@@ -84,6 +84,10 @@ impl Management {
 
     pub fn audit(&self) -> AuditService {
         self.admin.audit()
+    }
+
+    pub fn departures(&self) -> Departures {
+        Departures::new(&self.admin)
     }
 
     pub fn diagnosis(&self) -> DiagnosisService {

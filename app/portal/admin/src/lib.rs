@@ -13,6 +13,7 @@
 //! | `actions` | [`Admin::apply`] | taking an [`AccountAction`] |
 //! | `api_keys` | [`ApiKeyService`] | the keys of the MFA API |
 //! | `audit` | [`AuditService`] | the audit log |
+//! | `departures` | [`Departures`] | what it ends when somebody leaves |
 //! | `diagnosis` | [`DiagnosisService`] | diagnosing sign-ins |
 //! | `inspection` | [`InspectionService`] | listing and showing accounts |
 //! | `invitations` | [`InvitationService`] | invitations |
@@ -38,6 +39,7 @@ mod attempt;
 mod audit;
 pub mod batches;
 pub mod checks;
+mod departures;
 mod diagnosis;
 pub mod digest;
 mod end_date;
@@ -62,7 +64,8 @@ pub use admin::Admin;
 pub use api_keys::{ApiKeyFilter, ApiKeyService, ApiKeyStatus, ApiKeyView};
 pub use attempt::Attempt;
 pub use audit::{AuditChoices, AuditEntry, AuditQuery, AuditService, ExportFormat, NamedApplication};
-pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Losses, Person, Reason, SignInMethod};
+pub use departures::{Departure, Departures, Ending};
+pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Person, Reason, SignInMethod};
 pub use end_date::{parse_end_date, parse_end_date_or_never};
 pub use error::{AdminError, AdminRefusal, Interruption, Result, parse};
 pub use field::Field;

@@ -12,7 +12,9 @@ use postern_core::metrics;
 use postern_core::model::{EmailAddress, FactorKind, FactorLevel, TimeBounds, Timestamp, User, UserId};
 use postern_core::port::Lane;
 use postern_identity::accounts::records::{ApiKeyFollowUp, FollowUp};
-use postern_identity::accounts::{ActivityLog, address_of, announce_expiries, last_written, tables};
+use postern_identity::accounts::{
+    ActivityLog, address_of, announce_expiries, last_written, send_departure_notices, tables,
+};
 use postern_identity::admission::{end_withdrawn_enrolment, end_withdrawn_invitation};
 use postern_identity::audit::{Action, Actor, AuditEvent, AuditSubject, merge_failures};
 use postern_identity::people::{LifecycleState, PersonRow};
@@ -20,6 +22,7 @@ use postern_identity::{DeletionReason, Suspension, unused_cutoff};
 
 use crate::admin::Admin;
 use crate::attempt::named_account;
+use crate::departures::Departures;
 use crate::end_date::{disable_if_ended, disabling_time};
 
 /// How long a follow-up is hidden from other workers while one worker runs it. A slow follow-up may therefore run
@@ -78,6 +81,10 @@ impl Upkeep {
 
         self.follow_up_api_keys(account, &follow_up.api_keys).await?;
         self.admin.grants.follow_up(&follow_up).await?;
+        if let Some(credentials) = follow_up.departure {
+            let announced = Departures::new(&self.admin).announce_disabled(account, credentials).await;
+            metrics::best_effort("departure notice", announced);
+        }
         if follow_up.withdraws_invitations {
             for recipient in self.admin.people.with_link_from(account).await? {
                 self.revoke_if_withdrawn(recipient).await?;
@@ -357,6 +364,17 @@ impl Upkeep {
             metrics::best_effort("expiry notice", announce_expiries(&self.admin.backend, &self.admin.emails, id).await);
         }
         Ok(())
+    }
+
+    /// Prepares the notices of the end dates that are near, for [`Self::send_departure_notices`].
+    pub async fn announce_end_dates(&self) -> Result<(), InternalError> {
+        Departures::new(&self.admin).announce_end_dates().await
+    }
+
+    /// Emails the administrators about the departures that they have not been told of, at most once an hour.
+    pub async fn send_departure_notices(&self) -> Result<(), InternalError> {
+        let Admin { backend, repository, emails, .. } = &self.admin;
+        backend.transact(async |tx| send_departure_notices(repository, emails, tx).await).await
     }
 
     /// Disables the accounts whose end date has passed, which also queues their back-channel logouts. Such accounts are

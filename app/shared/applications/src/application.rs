@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use crate::rules::{Member, Requirement, Rules};
 use itertools::Itertools as _;
 use postern_core::factor::shared_secret::SharedSecret;
-use postern_core::model::{FactorLevel, GroupName, Timestamp};
+use postern_core::model::{FactorLevel, GroupName, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -60,6 +60,9 @@ pub struct Application<G = GroupName, C = Connection<G>> {
     /// When the secret that was replaced stops working. `None` until the new secret has been used.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous_secret_ends_at: Option<Timestamp>,
+    /// The administrator who entered the secret of a shared account. `None` if it was entered on the command line.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub secret_entered_by: Option<UserId>,
     /// The protocol and its settings.
     pub connection: C,
 }
@@ -150,6 +153,7 @@ impl<G, C> Application<G, C> {
             description: self.description.clone(),
             icon_id: self.icon_id.clone(),
             previous_secret_ends_at: self.previous_secret_ends_at,
+            secret_entered_by: self.secret_entered_by,
             url: self.url.clone(),
             requirement: self.requirement.map_groups(convert),
             upcoming_level: self.upcoming_level,

@@ -107,6 +107,7 @@ fn describe_host(gate: &GateSettings, host: &HostPattern) -> Application {
         requirement,
         icon_id: None,
         previous_secret_ends_at: None,
+        secret_entered_by: None,
         upcoming_level: None,
         restrictions: Vec::new(),
         sent_groups: sent_groups.map_or_default(|(_, list)| list.clone()),

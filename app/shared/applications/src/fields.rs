@@ -219,6 +219,7 @@ impl ApplicationFields {
             upcoming_level,
             icon_id: current.icon_id.clone(),
             previous_secret_ends_at: current.previous_secret_ends_at,
+            secret_entered_by: current.secret_entered_by,
             restrictions: current.restrictions.clone(),
             ..fields.application(current.id.clone(), current.source, connection)?
         };
@@ -310,6 +311,7 @@ impl ApplicationFields {
             },
             icon_id: None,
             previous_secret_ends_at: None,
+            secret_entered_by: None,
             upcoming_level: None,
             restrictions: Vec::new(),
             sent_groups: optional(self.send_groups.as_deref(), SentGroups::parse, InvalidField::SendGroups)?

@@ -172,17 +172,21 @@ pub async fn end_withdrawn_enrolment(
         && (is_withdrawn(tx, invitation.issuer).await? || is_withdrawn(tx, invitation.resent_by).await?)
     {
         account.accepted_invitation = None;
-        // If a second factor is optional, the account is only disabled while the invitation would still be valid.
-        // Otherwise somebody who never adds a second factor could lose their account years later, when their inviter
-        // leaves.
-        let is_enrolling = backend.settings.require_second_factor || invitation.is_open(tx.now);
-        if is_enrolling && !assurance::requires_second_factor(user) {
+        if depends_on_inviter(backend, user, invitation, tx.now) {
             assurance::disable(user, tx.now);
             effects.audit.push(event(Action::AccountDisabled, "invitation withdrawn").about(*id, user));
         }
         has_changed = true;
     }
     Ok(has_changed)
+}
+
+/// Returns whether an account that has accepted `invitation` is disabled if that invitation is withdrawn.
+///
+/// If a second factor is optional, that is only the case while the invitation would still be valid. Otherwise somebody
+/// who never adds a second factor could lose their account years later, when their inviter leaves.
+pub fn depends_on_inviter(backend: &Backend, user: &User, invitation: PendingInvitation, now: Timestamp) -> bool {
+    (backend.settings.require_second_factor || invitation.is_open(now)) && !assurance::requires_second_factor(user)
 }
 
 /// Returns whether an invitation can be accepted now: it has not expired, and is neither revoked nor withdrawn.

@@ -31,6 +31,7 @@
 //! | [`ApiKeys`] | how changes to an account affect its keys for the MFA API |
 //! | [`Grants`] | an account's devices, and how changes to the account affect its OpenID Connect grants |
 //! | [`AccountDeletion`] | deleting an account with everything that depends on it |
+//! | [`unused_cutoff`] | from when on unused accounts and vaults may be deleted |
 //!
 //! Tests are beside the code, and in `app/tests/integration/identity` and `app/tests/integration/state_machine`.
 

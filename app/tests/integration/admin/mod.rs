@@ -1,5 +1,7 @@
 //! What administrators do in every build: invitations, end dates, support for an account and diagnosis.
 
+mod departure_notices;
+mod departure_pages;
 mod diagnosis;
 mod end_dates;
 mod expiry_notices;

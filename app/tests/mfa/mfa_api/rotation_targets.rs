@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use postern_admin::{AdminRefusal, ApiKeyStatus};
+use postern_admin::{AdminRefusal, ApiKeyStatus, Ending};
 use postern_core::model::{NextAttempt, Refusal};
 use postern_identity::audit::Actor;
 use postern_mfa_api::{Initiator, MfaApiRefusal, Result, Rotation, UseCaseError};
@@ -274,7 +274,7 @@ async fn new_api_key_stops_working_if_the_owner_of_the_old_key_is_disabled_durin
     interrupt_rotation(&old, &outside, 10).await;
     let source = admin.api_keys().get(&handle(&old)).await.done();
 
-    let stopping = admin.api_keys().depending_on(source.account.as_slice()).await.done();
+    let stopping = admin.departures().of_account(&ADA, Ending::Account).await.done().working_api_keys();
     assert!(stopping.iter().any(|key| key.handle == source.handle), "{stopping:?}");
 
     admin.accounts().disable(&ADA).await.done();

@@ -6,7 +6,7 @@ use std::net::SocketAddr;
 
 use futures::TryStreamExt as _;
 use postern_admin::AccountQuery;
-use postern_admin::{Admin, AdminError};
+use postern_admin::{Admin, AdminError, Ending};
 use postern_applications::{ApplicationFields, RecipeChoice, SharedCode};
 use postern_core::metrics::best_effort;
 use postern_core::model::{GroupName, Secret};
@@ -25,6 +25,7 @@ use super::apps::{AppsCommand, GroupsCommand};
 use super::arguments::{AccountsCommand, GateCommand, GroupCommand, HardwareTokensCommand, RoleCommand};
 use super::request::Request;
 use super::{apps_text, directory, dropped_entries, recipes};
+use crate::departure::report_departure;
 use crate::reply::{CommandError, Output, Reply, load_all, send_chunks};
 use crate::text::{self, sanitize, table};
 
@@ -104,7 +105,11 @@ async fn accounts(admin: &Management, command: AccountsCommand) -> Result<Output
         AccountsCommand::Role(RoleCommand::Grant { account, role, key }) => {
             done(admin.roles().grant_role(&account.name, role, key.as_deref()).await?)
         }
-        AccountsCommand::Role(RoleCommand::Revoke(account)) => done(admin.roles().revoke_role(&account.name).await?),
+        AccountsCommand::Role(RoleCommand::Revoke(account)) => {
+            let roles = admin.roles();
+            let revocation = Box::pin(roles.revoke_role(&account.name));
+            report_departure(&admin.departures(), &account.name, Ending::Role, revocation).await?
+        }
     })
 }
 

@@ -36,6 +36,18 @@ async fn invalid_rules_file_stops_grants_but_not_revocations() {
 }
 
 #[tokio::test]
+async fn disabling_prints_what_it_has_ended() {
+    for postern in [Postern::embedded().await, Postern::redis()] {
+        let (postern, api_key, _) = postern.with_account().await.with_api_key().await;
+
+        let output = postern.accounts(&["disable", ADA]).expect("the command succeeds");
+
+        let stopped = format!("The MFA API key {} is suspended", &api_key[..8]);
+        assert!(output.starts_with("Done.\n1 session ends.\n") && output.contains(&stopped), "{output}");
+    }
+}
+
+#[tokio::test]
 async fn mistake_in_the_settings_stops_a_revocation_only_if_it_may_concern_the_store() {
     for postern in [Postern::redis(), Postern::embedded().await] {
         let mut postern = postern.with_account().await;
@@ -134,7 +146,7 @@ fn exercise_commands(postern: &Postern) {
     postern.accounts(&["set-address", "eve@example.org", ADA]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", "eve@example.org"])["reasons"][0]["reason"], "address-reserved");
     postern.accounts(&["release-address", "eve@example.org"]).expect("the command succeeds");
-    assert_eq!(postern.json(&["reset-factors", ADA, "--yes"]), json!({ "done": true }));
+    assert_eq!(postern.json(&["reset-factors", ADA, "--yes"])["done"], true);
     let account = postern.json(&["show", ADA]);
     assert_eq!((&account["factors"], &account["sessions"]), (&json!([]), &json!([])));
     postern.accounts(&["end-sessions", ADA]).expect("succeeds without sessions");
@@ -147,7 +159,11 @@ fn exercise_commands(postern: &Postern) {
     postern.accounts(&["delete", ADA]).expect_err("confirmation needs a terminal");
     assert_eq!(
         postern.json(&["delete", ADA, "--yes"]),
-        json!({ "done": true, "applications_without_logout": [], "shared_accounts": [] })
+        json!({
+            "done": true, "sessions": 0, "applications": [], "applications_without_logout": [], "app_passwords": [],
+            "admin_tokens": [], "api_keys": [], "invitations": 0, "enrolling": [], "shared_accounts": [],
+            "shared_secrets": [],
+        })
     );
     assert_eq!(postern.json(&["list", "--status", "active"]), json!([]));
     assert_eq!(postern.json(&["list"])[0]["state"], "invited");

@@ -30,7 +30,7 @@ async fn shared_account_admits_nobody_at_first_and_printing_its_secret_is_audite
         assert!(![added, shown, log].concat().contains(SECRET));
 
         expect(&postern, "apps update Registrar --who everyone", 0, &["Saved."]);
-        expect(&postern, "accounts disable ada", 0, &["password of the shared account Registrar"]);
+        expect(&postern, "accounts disable ada", 0, &["may know their passwords, so change those: Registrar"]);
     }
 }
 

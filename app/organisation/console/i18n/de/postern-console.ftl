@@ -432,7 +432,7 @@ console-bulk-disable =
             [one] { $count } Person deaktivieren?
            *[other] { $count } Personen deaktivieren?
         }
-    .text = Die Personen werden abgemeldet und können sich nicht mehr anmelden. Ihre App-Passwörter, Tokens und Einladungen werden ungültig. Wer von ihnen eingeladen wurde und noch keinen zweiten Faktor hat, verliert ebenfalls den Zugang.
+    .text = Die Personen werden abgemeldet und können sich nicht mehr anmelden. Ihre App-Passwörter, Tokens und Einladungen werden ungültig.
     .summary =
         { $count ->
             [one] { $count } Person wurde deaktiviert.
@@ -666,6 +666,9 @@ console-person-resend = Einladung erneut senden
     .done = Frühere Einladungslinks funktionieren nicht mehr.
 console-person-send = Einladung senden
 console-person-invite-again = Erneut einladen
+    .question = { $name } erneut einladen?
+    .user-name = Die Person erhält den Benutzernamen { $name }.
+    .groups = Sie erhält den Zugang dieser Gruppen. Prüfen Sie, ob sie ihn haben soll: { $names }.
 console-person-revoke-invitation = Einladung widerrufen
     .question = Einladung von { $name } widerrufen?
     .text = Die Person kann sich erst nach einer neuen Einladung anmelden.
@@ -739,27 +742,6 @@ console-person-unlink = Verknüpfung aufheben
     .disabled = Es bleibt deaktiviert, bis Sie es aktivieren.
     .done = Die Verknüpfung von { $name } mit dem Verzeichnis wurde aufgehoben.
 console-person-own-account = Dies ist Ihr eigenes Konto.
-console-person-stays-signed-in = { $people ->
-            [one] Die Person bleibt möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
-           *[other] Die Personen bleiben möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
-        }
-console-person-knows-passwords = { $people ->
-            [one] Die Person erhält keine Codes mehr für diese gemeinsamen Konten, kennt aber vielleicht deren Passwörter. Ändern Sie diese: { $names }.
-           *[other] Die Personen erhalten keine Codes mehr für diese gemeinsamen Konten, kennen aber vielleicht deren Passwörter. Ändern Sie diese: { $names }.
-        }
-console-person-loses-applications = { $people ->
-            [one] Die Person verliert den Zugang zu { $names }.
-           *[other] Zusammengenommen verlieren die Personen den Zugang zu { $names }.
-        }
-console-person-loses-groups = { $people ->
-            [one] Die Person wird aus { $names } entfernt.
-           *[other] Zusammengenommen werden die Personen aus { $names } entfernt.
-        }
-console-person-loses-admin-tokens = { $count ->
-            [one] Das Admin-Token der Person wird widerrufen.
-           *[other] Die { $count } Admin-Tokens der Person werden widerrufen.
-        }
-console-person-loses-issued = Offene Einladungen und Links zur Wiederherstellung, die von der Person stammen, werden ungültig. Wer von ihr eingeladen wurde und noch keinen zweiten Faktor hat, verliert den Zugang.
 console-person-recovery = Link zur Wiederherstellung erstellen
     .question = Link zur Wiederherstellung für { $name } erstellen?
     .warning = Vergewissern Sie sich zuerst, dass die Bitte wirklich von dieser Person kommt, zum Beispiel in einem Videoanruf.
@@ -808,7 +790,7 @@ console-person-grant-role = Rolle vergeben
     .change = Rolle ändern
     .key = Freigabecode (optional)
     .hint = Die Person kann die Verwaltungskonsole nur mit einem Passkey öffnen, den Sie dafür freigegeben haben. Lassen Sie sich den Freigabecode ihres Passkeys vorlesen und geben Sie ihn hier ein. Das geht auch später.
-    .replaces = Der Wechsel zu einer anderen Rolle als Administrator macht auch offene Einladungen und Links zur Wiederherstellung ungültig, die von der Person stammen. Wer von ihr eingeladen wurde und noch keinen zweiten Faktor hat, verliert den Zugang.
+    .replaces = Der Wechsel zu einer anderen Rolle als Administrator hat außerdem diese Folgen:
     .done = { $name } hat jetzt die Rolle „{ $role }“.
 console-person-revoke-role = Rolle entziehen
     .question = { $name } die Rolle entziehen?
@@ -1888,7 +1870,6 @@ console-revoke-admin-token = Token widerrufen
     .short = Widerrufen
     .question = Token „{ $name }“ widerrufen?
     .text = Programme, die dieses Token verwenden, verlieren sofort diese Berechtigungen. Das lässt sich nicht rückgängig machen.
-    .issued = Die damit ausgestellten offenen Einladungen und Wiederherstellungslinks werden ungültig. Wer damit eingeladen wurde und noch keinen zweiten Faktor hat, verliert den Zugang.
     .done = Das Token „{ $name }“ wurde widerrufen.
 
 ## Console: API keys

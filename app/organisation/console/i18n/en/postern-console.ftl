@@ -434,7 +434,7 @@ console-bulk-disable =
             [one] Disable { $count } person?
            *[other] Disable { $count } people?
         }
-    .text = They are signed out and cannot sign in again. Their app passwords, tokens and invitations stop working. Anyone whom they invited also loses access, unless that person has already added a second factor.
+    .text = They are signed out and cannot sign in again. Their app passwords, tokens and invitations stop working.
     .summary =
         { $count ->
             [one] { $count } person was disabled.
@@ -668,6 +668,9 @@ console-person-resend = Resend invitation
     .done = Earlier invitation links no longer work.
 console-person-send = Send invitation
 console-person-invite-again = Invite again
+    .question = Invite { $name } again?
+    .user-name = They get the user name { $name }.
+    .groups = They get the access of these groups, so check that they should have it: { $names }.
 console-person-revoke-invitation = Revoke invitation
     .question = Revoke the invitation of { $name }?
     .text = The person cannot sign in until they are invited again.
@@ -741,27 +744,6 @@ console-person-unlink = Unlink from the directory
     .disabled = It stays disabled until you enable it.
     .done = { $name } was unlinked from the directory.
 console-person-own-account = This is your own account.
-console-person-stays-signed-in = { $people ->
-            [one] Postern cannot sign the person out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
-           *[other] Postern cannot sign these people out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
-        }
-console-person-knows-passwords = { $people ->
-            [one] The person gets no more codes for these shared accounts, but may know their passwords, so change those: { $names }.
-           *[other] These people get no more codes for these shared accounts, but may know their passwords, so change those: { $names }.
-        }
-console-person-loses-applications = { $people ->
-            [one] They lose access to { $names }.
-           *[other] Between them, they lose access to { $names }.
-        }
-console-person-loses-groups = { $people ->
-            [one] They are removed from { $names }.
-           *[other] Between them, they are removed from { $names }.
-        }
-console-person-loses-admin-tokens = { $count ->
-            [one] Their admin token is revoked.
-           *[other] Their { $count } admin tokens are revoked.
-        }
-console-person-loses-issued = Any unused invitations and recovery links that they issued for other people stop working. Anyone whom they invited also loses access, unless that person has already added a second factor.
 console-person-recovery = Issue recovery link
     .question = Issue a recovery link for { $name }?
     .warning = First make sure that the request really comes from this person, for example in a video call.
@@ -810,7 +792,7 @@ console-person-grant-role = Grant role
     .change = Change role
     .key = Approval code (optional)
     .hint = The person can open the admin console only with a passkey that you have approved for it. Ask them to read you the approval code of their passkey, and enter it here. You can also do this later.
-    .replaces = If you choose a role other than administrator, any unused invitations and recovery links that this person issued stop working. Anyone whom they invited also loses access, unless that person has already added a second factor.
+    .replaces = If you choose a role other than administrator, this also happens:
     .done = { $name } now has the role “{ $role }”.
 console-person-revoke-role = Revoke role
     .question = Revoke the role of { $name }?
@@ -1890,7 +1872,6 @@ console-revoke-admin-token = Revoke token
     .short = Revoke
     .question = Revoke the token “{ $name }”?
     .text = Programs that use this token lose these scopes at once. This cannot be undone.
-    .issued = Any unused invitations and recovery links that were issued with this token stop working. Anyone who was invited with it also loses access, unless they have already added a second factor.
     .done = The token “{ $name }” was revoked.
 
 ## Console: API keys

@@ -433,7 +433,7 @@ console-bulk-disable =
             [one] Désactiver { $count } personne ?
            *[other] Désactiver { $count } personnes ?
         }
-    .text = Ces personnes sont déconnectées et ne peuvent plus se connecter. Leurs mots de passe d’application, jetons et invitations cessent de fonctionner. Les personnes qu’elles ont invitées perdent aussi leur accès si elles n’ont pas encore de second facteur.
+    .text = Ces personnes sont déconnectées et ne peuvent plus se connecter. Leurs mots de passe d’application, jetons et invitations cessent de fonctionner.
     .summary =
         { $count ->
             [one] { $count } personne a été désactivée.
@@ -667,6 +667,9 @@ console-person-resend = Renvoyer l’invitation
     .done = Les liens d’invitation précédents ne fonctionnent plus.
 console-person-send = Envoyer l’invitation
 console-person-invite-again = Inviter de nouveau
+    .question = Inviter de nouveau { $name } ?
+    .user-name = La personne reçoit le nom d’utilisateur { $name }.
+    .groups = Elle reçoit les accès de ces groupes. Vérifiez qu’elle doit les avoir : { $names }.
 console-person-revoke-invitation = Révoquer l’invitation
     .question = Révoquer l’invitation de { $name } ?
     .text = La personne ne pourra se connecter qu’après une nouvelle invitation.
@@ -740,27 +743,6 @@ console-person-unlink = Dissocier de l’annuaire
     .disabled = Il reste désactivé jusqu’à ce que vous l’activiez.
     .done = Le compte de { $name } a été dissocié de l’annuaire.
 console-person-own-account = Il s’agit de votre propre compte.
-console-person-stays-signed-in = { $people ->
-            [one] La personne peut rester connectée à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas l’en déconnecter. Fermez-y ses sessions vous-même.
-           *[other] Ces personnes peuvent rester connectées à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas les en déconnecter. Fermez-y leurs sessions vous-même.
-        }
-console-person-knows-passwords = { $people ->
-            [one] La personne ne reçoit plus de codes pour ces comptes partagés, mais peut en connaître les mots de passe. Changez-les : { $names }.
-           *[other] Ces personnes ne reçoivent plus de codes pour ces comptes partagés, mais peuvent en connaître les mots de passe. Changez-les : { $names }.
-        }
-console-person-loses-applications = { $people ->
-            [one] La personne perd l’accès à { $names }.
-           *[other] Prises ensemble, ces personnes perdent l’accès à { $names }.
-        }
-console-person-loses-groups = { $people ->
-            [one] La personne est retirée de { $names }.
-           *[other] Prises ensemble, ces personnes sont retirées de { $names }.
-        }
-console-person-loses-admin-tokens = { $count ->
-            [one] Son jeton d’administration est révoqué.
-           *[other] Ses { $count } jetons d’administration sont révoqués.
-        }
-console-person-loses-issued = Les invitations en attente et les liens de récupération que la personne a émis cessent de fonctionner. Les personnes qu’elle a invitées perdent leur accès si elles n’ont pas encore de second facteur.
 console-person-recovery = Créer un lien de récupération
     .question = Créer un lien de récupération pour { $name } ?
     .warning = Assurez-vous d’abord que la demande vient bien de cette personne, par exemple en visioconférence.
@@ -809,7 +791,7 @@ console-person-grant-role = Attribuer un rôle
     .change = Modifier le rôle
     .key = Code d’approbation (facultatif)
     .hint = La personne ne peut ouvrir la console d’administration qu’avec une clé d’accès que vous avez approuvée pour cet usage. Demandez-lui de vous lire le code d’approbation de sa clé, et saisissez-le ici. Vous pouvez aussi le faire plus tard.
-    .replaces = Le passage à un autre rôle que celui d’administrateur annule aussi les invitations en attente et les liens de récupération émis par la personne. Les personnes qu’elle a invitées perdent leur accès si elles n’ont pas encore de second facteur.
+    .replaces = Le passage à un autre rôle que celui d’administrateur a aussi ces effets :
     .done = { $name } a maintenant le rôle « { $role } ».
 console-person-revoke-role = Révoquer le rôle
     .question = Révoquer le rôle de { $name } ?
@@ -1889,7 +1871,6 @@ console-revoke-admin-token = Révoquer le jeton
     .short = Révoquer
     .question = Révoquer le jeton « { $name } » ?
     .text = Les programmes qui utilisent ce jeton perdent immédiatement ces autorisations. Cette action est irréversible.
-    .issued = Les invitations en attente et les liens de récupération qu’il a émis cessent de fonctionner. Les personnes qu’il a servi à inviter perdent leur accès si elles n’ont pas encore de second facteur.
     .done = Le jeton « { $name } » a été révoqué.
 
 ## Console: API keys

@@ -5,7 +5,7 @@
 
 use http::StatusCode;
 use itertools::Itertools as _;
-use postern_admin::{AccountAction, ApiKeyView, Losses, first_entries};
+use postern_admin::{AccountAction, ApiKeyView, Departure, Ending, first_entries};
 use postern_core::model::{GroupName, UserId};
 use postern_management::{BulkEntry, BulkPreview, GroupView, Selection};
 use postern_web::ui::path::parameter;
@@ -15,7 +15,7 @@ use super::bulk_result::{self, BulkReport};
 use super::list_query::ListQuery;
 use crate::api_keys::stopping_services;
 use crate::person::actions::{bulk_texts, button_kind, label, skip_reason};
-use crate::person::consequences::{describe_losses, list};
+use crate::person::consequences::{MAX_NAMED, list};
 use crate::prelude::*;
 use crate::query_string;
 
@@ -36,10 +36,8 @@ pub struct Proposal {
     /// The groups to choose from, if the action needs a group and none has been chosen.
     pub groups: Vec<GroupView>,
     pub preview: BulkPreview,
-    /// What the people whom the action affects would lose.
-    pub losses: Losses,
-    /// The API keys that would stop working.
-    pub keys: Vec<ApiKeyView>,
+    /// What the action ends for the people whom it affects.
+    pub departure: Departure,
     /// The query string of the page.
     pub query: String,
 }
@@ -51,18 +49,17 @@ impl Proposal {
         let affected: Vec<_> = preview.entries.iter().filter(|it| it.skip.is_none()).map(|it| it.person.id).collect();
 
         let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
-        let takes_away = matches!(action, AccountAction::Disable | AccountAction::RevokeInvitation);
-        let losses = if takes_away { admin.diagnosis().losses(&affected).await? } else { Losses::default() };
-        let keys =
-            if action == AccountAction::Disable { admin.api_keys().depending_on(&affected).await? } else { Vec::new() };
-        Ok(Self { action, group, groups, preview, losses, keys, query: query_string() })
+        let departure = match Ending::of(action) {
+            Some(ending) => admin.departures().of(&affected, ending).await?,
+            None => Departure::default(),
+        };
+        Ok(Self { action, group, groups, preview, departure, query: query_string() })
     }
 
     /// Says what the action leads to, for the confirmation page and for the page that asks for the passkey.
     fn consequences(&self) -> Vec<String> {
         let count = self.preview.entries.iter().filter(|entry| entry.skip.is_none()).count();
-        [vec![bulk_texts(self.action, "", count).consequence], describe_losses(self.action, &self.losses, count)]
-            .concat()
+        [vec![bulk_texts(self.action, "", count).consequence], self.departure.describe(count, MAX_NAMED)].concat()
     }
 }
 
@@ -129,12 +126,13 @@ async fn summarize(admin: Management, form: ChangePeople) -> UiResult<ActionSumm
         let known = entries.iter().filter(|it| !it.address.is_empty()).sorted_by_key(|it| !it.has_role);
         first_entries(known.map(|it| it.address.clone()), MAX_SUMMARIZED).join(", ")
     };
-    let services = list(proposal.keys.iter().map(ApiKeyView::label));
+    let keys = proposal.departure.working_api_keys();
+    let services = list(keys.iter().map(ApiKeyView::label));
     let summary = ActionSummary::new(label(action))
         .detail(t!("console-group"), form.to.text())
         .detail(t!("console-bulk-affected"), addresses(&affected))
         .detail(t_count!("console-bulk-skipped", count = skipped.len()), addresses(&skipped))
-        .detail(t_count!("console-stopping-services", count = proposal.keys.len()), services);
+        .detail(t_count!("console-stopping-services", count = keys.len()), services);
     let summary = proposal.consequences().into_iter().fold(summary, ActionSummary::consequence);
     Ok(if button_kind(action) == Kind::Danger { summary.destructive() } else { summary })
 }
@@ -185,7 +183,7 @@ pub fn title(Proposal { action, group, preview, .. }: &Proposal) -> String {
 
 pub fn content(frame: &Frame, proposal: Proposal) -> AnyView {
     let consequences = proposal.consequences().into_iter().map(|text| view! { <p>{text}</p> }).collect_view();
-    let Proposal { action, group, groups, preview, keys, query, .. } = proposal;
+    let Proposal { action, group, groups, preview, departure, query, .. } = proposal;
     let list_query = ListQuery::parse(&query);
     let cancel = cancel_url(action, &list_query, &query);
     let group = group.map(String::from);
@@ -213,7 +211,7 @@ pub fn content(frame: &Frame, proposal: Proposal) -> AnyView {
 
     let label = label(action);
     let kind = button_kind(action);
-    let services = stopping_services(frame, &keys);
+    let services = stopping_services(frame, &departure.working_api_keys());
     let choice = needs_choice.then(|| group_field(action, groups, &list_query));
     let remaining = (remaining > 0).then(|| hint_line(t!("console-bulk-remaining", count = i18n::number(remaining))));
 

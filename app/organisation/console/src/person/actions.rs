@@ -16,7 +16,7 @@ use postern_management::Skip;
 use postern_web::ui::activity::device_heading;
 use postern_web::ui::prelude::{Kind, holds_emails};
 
-use super::consequences::{Question, address_confirmation, describe_losses, factor_removal, list, unlinking};
+use super::consequences::{MAX_NAMED, Question, address_confirmation, factor_removal, list, new_invitation, unlinking};
 use super::context::{PersonContext, factor_name};
 use crate::email::invitation_result;
 
@@ -122,33 +122,27 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
     let name = context.name();
     let account = context.account();
     let own = context.person.is_own_account.then(|| t!("console-person-own-account"));
-    let tokens = account.admin_tokens.len();
-    let tokens = (tokens > 0).then(|| t!("console-person-loses-admin-tokens", count = tokens));
-    let issued = account.role.map(|_| t!("console-person-loses-issued"));
-    let losses: Vec<_> = describe_losses(action, &context.person.losses, 1).into_iter().map(Some).collect();
+    let ends: Vec<_> = context.departure.describe(1, MAX_NAMED).into_iter().map(Some).collect();
 
     let (title, warning, consequences) = match action {
         RemoveFactor => return Some(factor_removal(context, context.factor(item)?)),
         ConfirmAddress => return address_confirmation(context, item),
+        InviteAgain => return Some(new_invitation(context)),
         Unlink => return Some(unlinking(context)),
         OpenEnrolment => (
             t!("console-person-open-enrolment", "question", name = name),
             None,
             vec![Some(t!("console-open-enrolment", "text", days = EnrolmentWindow::DAYS))],
         ),
-        ResetFactors => (
-            t!("console-person-reset-factors", "question", name = name),
-            Some(t!("console-person-locked-out", name = name)),
-            vec![
-                Some(t!(
-                    "console-person-reset-factors",
-                    "methods",
-                    methods = list(account.factors.iter().map(factor_name))
-                )),
-                Some(t!("console-person-access-ends")),
-                tokens,
-            ],
-        ),
+        ResetFactors => {
+            let methods = list(account.factors.iter().map(factor_name));
+            let methods = t!("console-person-reset-factors", "methods", methods = methods);
+            (
+                t!("console-person-reset-factors", "question", name = name),
+                Some(t!("console-person-locked-out", name = name)),
+                [vec![Some(methods), Some(t!("console-person-access-ends"))], ends].concat(),
+            )
+        }
         SignOutDevice => {
             let device = context.person.devices.iter().find(|device| device.handle.to_string() == item)?;
             let title = t!("console-person-sign-out", "question", name = name, device = device_heading(device));
@@ -159,17 +153,17 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
         EndSessions => (
             t!("console-person-end-sessions", "question", name = name),
             own,
-            vec![Some(t!("console-person-end-sessions", "text")), tokens],
+            [vec![Some(t!("console-person-end-sessions", "text"))], ends].concat(),
         ),
         RevokeInvitation => (
             t!("console-person-revoke-invitation", "question", name = name),
             None,
-            [vec![Some(t!("console-person-revoke-invitation", "text"))], losses].concat(),
+            [vec![Some(t!("console-person-revoke-invitation", "text"))], ends].concat(),
         ),
         RevokeRole => (
             t!("console-person-revoke-role", "question", name = name),
             own,
-            vec![Some(t!("console-person-revoke-role", "text")), tokens, issued],
+            [vec![Some(t!("console-person-revoke-role", "text"))], ends].concat(),
         ),
         Disable => {
             let access = match account.state {
@@ -178,7 +172,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
                 LifecycleState::Active => t!("console-person-disable", "text"),
             };
             let kept = Some(t!("console-person-disable", "kept"));
-            let consequences = [vec![Some(access)], losses, vec![tokens, issued, kept]].concat();
+            let consequences = [vec![Some(access)], ends, vec![kept]].concat();
             (t!("console-person-disable", "question", name = name), own, consequences)
         }
         Enable => {
@@ -193,7 +187,7 @@ pub fn question(action: AccountAction, context: &PersonContext, item: &str) -> O
         Delete => (
             t!("console-person-delete", "question", name = name),
             Some(t!("console-person-delete", "warning")),
-            [vec![own, Some(t!("console-person-delete", "text"))], losses, vec![issued]].concat(),
+            [vec![own, Some(t!("console-person-delete", "text"))], ends].concat(),
         ),
         _ => return None,
     };

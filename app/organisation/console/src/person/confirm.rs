@@ -1,6 +1,6 @@
 //! The page that asks an admin to confirm a change to a person's account, and lists the consequences.
 
-use postern_admin::{AccountAction, ApiKeyView};
+use postern_admin::{AccountAction, Ending};
 use postern_applications::LinkStatus;
 
 use super::actions::{button_kind, is_offered, label, question};
@@ -19,23 +19,20 @@ pub fn routes() -> Router<Console> {
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let action = query("action").as_deref().and_then(change::parse_action);
     let action = action.ok_or(AdminRefusal::Invalid(Field::Action))?;
-    let context = PersonContext::load_with_permission(&admin, frame, action.permission()).await?;
-    let keys = if matches!(action, AccountAction::Disable | AccountAction::Delete) {
-        let id = parse(&context.account().id, Field::Id)?;
-        admin.api_keys().depending_on(&[id]).await?
-    } else {
-        Vec::new()
-    };
+    let mut context = PersonContext::load_with_permission(&admin, frame, action.permission()).await?;
+    if let Some(ending) = Ending::of(action) {
+        context.load_departure(&admin, ending).await?;
+    }
 
-    Ok(match view(&context, action, &query("item").unwrap_or_default(), &keys) {
+    Ok(match view(&context, action, &query("item").unwrap_or_default()) {
         Some(subpage) => subpage.into_reply(),
         None => Reply::redirect_to(&context.back()),
     })
 }
 
-/// Renders the confirmation page. `keys` are the MFA API keys that would stop working. Returns `None` if there is
-/// nothing to confirm, for example because the factor has already been removed.
-pub fn view(context: &PersonContext, action: AccountAction, item: &str, keys: &[ApiKeyView]) -> Option<Subpage> {
+/// Renders the confirmation page. Returns `None` if there is nothing to confirm, for example because the factor has
+/// already been removed.
+pub fn view(context: &PersonContext, action: AccountAction, item: &str) -> Option<Subpage> {
     if action == AccountAction::Delete && context.link().is_some_and(|link| link.status == LinkStatus::Enabled) {
         return Some(deletion_obstacle(context));
     }
@@ -45,7 +42,7 @@ pub fn view(context: &PersonContext, action: AccountAction, item: &str, keys: &[
     let warning = warning.map(warning_banner);
     let vaults = lost_vaults(context.account().factors.iter().filter(|factor| action.removes_factor(item, &factor.id)));
     let items = consequences.into_iter().flatten().collect();
-    let services = stopping_services(&context.frame, keys);
+    let services = stopping_services(&context.frame, &context.departure.working_api_keys());
 
     let hidden = change::fields(action, context, item);
     let label = label(action);

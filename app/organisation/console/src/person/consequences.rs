@@ -1,15 +1,15 @@
 //! Describes what a change would do to a person, for its confirmation page.
 
 use itertools::Itertools as _;
-use postern_admin::{AccountAction, DisabledBy, FactorView, Losses};
+use postern_admin::{AccountView, DisabledBy, FactorView};
 use postern_identity::people::LifecycleState;
 use postern_web::ui::prelude::AnyView;
 
 use super::context::{PersonContext, factor_name, is_key, is_recovery_codes, with_punycode};
 use crate::components::{names_in_sentence, warning_banner};
 
-/// How many applications a sentence names.
-const MAX_NAMED: usize = 10;
+/// How many entries of a list a sentence names.
+pub const MAX_NAMED: usize = 10;
 
 pub struct Question {
     pub title: String,
@@ -54,6 +54,19 @@ pub fn unlinking(context: &PersonContext) -> Question {
     }
 }
 
+/// Shows the user name and the groups that a new invitation gives, because an admin who has left may have chosen them.
+pub fn new_invitation(context: &PersonContext) -> Question {
+    let AccountView { user_name, groups, .. } = context.account();
+    Question {
+        title: t!("console-person-invite-again", "question", name = context.name()),
+        warning: None,
+        consequences: vec![
+            Some(t!("console-person-invite-again", "user-name", name = user_name)),
+            (!groups.is_empty()).then(|| t!("console-person-invite-again", "groups", names = groups.iter().join(", "))),
+        ],
+    }
+}
+
 pub fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question {
     let name = context.name();
     let others: Vec<_> = context.second_factors().filter(|other| other.id != factor.id).collect();
@@ -90,33 +103,6 @@ pub fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question 
 pub fn lost_vaults<'a>(factors: impl IntoIterator<Item = &'a FactorView>) -> Vec<AnyView> {
     let passkeys = factors.into_iter().filter(|factor| factor.opens_vault);
     passkeys.map(|passkey| warning_banner(t!("console-person-opens-vault", method = factor_name(passkey)))).collect()
-}
-
-/// Says what `action` takes away from this many `people`. The pages for one person and for several both use it.
-pub fn describe_losses(action: AccountAction, losses: &Losses, people: usize) -> Vec<String> {
-    let Losses { applications, applications_without_logout, shared_accounts, groups } = losses;
-    let mut sentences = Vec::new();
-    if matches!(action, AccountAction::Disable | AccountAction::Delete) {
-        if !applications.is_empty() {
-            sentences.push(t!(
-                "console-person-loses-applications",
-                names = list(applications.clone()),
-                people = people
-            ));
-        }
-        if !applications_without_logout.is_empty() {
-            let names = applications_without_logout.iter().join(", ");
-            sentences.push(t!("console-person-stays-signed-in", names = names, people = people));
-        }
-        if !shared_accounts.is_empty() {
-            let names = shared_accounts.iter().join(", ");
-            sentences.push(t!("console-person-knows-passwords", names = names, people = people));
-        }
-    }
-    if action == AccountAction::RevokeInvitation && !groups.is_empty() {
-        sentences.push(t!("console-person-loses-groups", names = list(groups.clone()), people = people));
-    }
-    sentences
 }
 
 pub fn list(names: impl IntoIterator<Item = String>) -> String {

@@ -1,7 +1,7 @@
 //! The data that all pages about one person share: the person's account, and the admin's permissions for changing it.
 
 use itertools::Itertools;
-use postern_admin::{AccountAction, AccountView, DisabledBy, FactorView, Person, Reason};
+use postern_admin::{AccountAction, AccountView, Departure, DisabledBy, Ending, FactorView, Person, Reason};
 use postern_applications::LinkView;
 use postern_core::factor::{passkey, recovery_codes};
 use postern_core::model::{DisplayAddress, Permission};
@@ -16,6 +16,8 @@ pub struct PersonContext {
     pub person: Person,
     /// The groups that the person is in.
     pub groups: Vec<GroupView>,
+    /// What the person's departure ends. It is empty unless the page has [loaded it](Self::load_departure).
+    pub departure: Departure,
 }
 
 impl PersonContext {
@@ -28,7 +30,12 @@ impl PersonContext {
         let names = &person.account.groups;
         let mut groups = if names.is_empty() { Vec::new() } else { admin.groups().list().await? };
         groups.retain(|group| names.iter().any(|name| name.as_str() == group.name));
-        Ok(Self { frame, person, groups })
+        Ok(Self { frame, person, groups, departure: Departure::default() })
+    }
+
+    pub async fn load_departure(&mut self, admin: &Management, ending: Ending) -> Result<()> {
+        self.departure = admin.departures().of_account(&self.person.account.id, ending).await?;
+        Ok(())
     }
 
     /// Loads the person like [`Self::load`], and also checks that the admin may use `permission` on them.

@@ -1,6 +1,6 @@
 //! A person's page: its header, its tabs and the overview.
 
-use postern_admin::AccountAction;
+use postern_admin::{AccountAction, Ending};
 use postern_core::model::Permission::ManageRoles;
 use postern_core::model::UserName;
 use postern_identity::people::LifecycleState;
@@ -32,6 +32,9 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
         return Ok(Reply::redirect(paths::PEOPLE));
     }
     let mut context = PersonContext::load(&admin, frame).await?;
+    if context.account().state == LifecycleState::Disabled {
+        context.load_departure(&admin, Ending::Account).await?;
+    }
     let tab = match query("tab").as_deref() {
         Some("applications") => Tab::Applications(check_url(&admin, &mut context).await?),
         Some("devices") => Tab::Devices,
@@ -95,7 +98,7 @@ fn actions(context: &PersonContext) -> AnyView {
         .then(|| button(recovery, Kind::Filled))
         .or_else(|| change::button(AccountAction::SendInvitation, context, Kind::Filled))
         .or_else(|| change::button(AccountAction::ResendInvitation, context, Kind::Filled))
-        .or_else(|| change::button(AccountAction::InviteAgain, context, Kind::Filled))
+        .or_else(|| change::link(AccountAction::InviteAgain, context).map(|link| button(link, Kind::Filled)))
         .or_else(|| change::link(AccountAction::Enable, context).map(|link| button(link, Kind::Filled)));
 
     // An admin rarely needs to disable an account that the directory has already disabled, so in that case the action

@@ -1,6 +1,6 @@
 //! Helps somebody who has lost a device: removes the sign-in methods that were on it, and issues a recovery link.
 
-use postern_admin::{AccountAction, FactorView, IssuedRecoveryLink};
+use postern_admin::{AccountAction, Departure, FactorView, IssuedRecoveryLink};
 use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use postern_identity::people::LifecycleState;
 
@@ -80,6 +80,7 @@ async fn recover(id: Text, #[server(default)] lost: Vec<String>) -> UiResult {
         person: admin.diagnosis().person(&id.text(), None).await?,
         // This page does not show the person's groups.
         groups: Vec::new(),
+        departure: Departure::default(),
     };
     let ids =
         lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, Field::Factor)).collect::<Result<Vec<_>, _>>()?;

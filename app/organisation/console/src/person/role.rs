@@ -1,10 +1,11 @@
 //! Grants a role to a person. The form also takes the approval code of their passkey, to make that a console passkey.
 //! No page of the console shows the code, so the admin has to get it from the person.
 
-use postern_admin::AccountAction;
+use postern_admin::{AccountAction, Ending};
 use postern_core::model::Permission::ManageRoles;
 use postern_core::model::Role;
 
+use super::consequences::MAX_NAMED;
 use super::context::{PersonContext, Subpage, changed};
 use crate::prelude::*;
 use crate::trial::tried_form;
@@ -16,7 +17,8 @@ pub fn routes() -> Router<Console> {
 }
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
-    let context = PersonContext::load_with_permission(&admin, frame, ManageRoles).await?;
+    let mut context = PersonContext::load_with_permission(&admin, frame, ManageRoles).await?;
+    context.load_departure(&admin, Ending::Role).await?;
     Ok(view(&context).into_reply())
 }
 
@@ -32,7 +34,8 @@ pub fn view(context: &PersonContext) -> Subpage {
         let checked = current == Some(role);
         view! { <RadioCard field value=role.name() label=i18n::role(role) hints=vec![hint] checked /> }.into_any()
     });
-    let replacement = current.map(|_| view! { <p>{t!("console-person-grant-role", "replaces")}</p> });
+    let items = context.departure.describe_issued(MAX_NAMED);
+    let replacement = current.map(|_| view! { <p>{t!("console-person-grant-role", "replaces")}</p><Bullets items /> });
 
     let field = field!(GrantRole.approval_code);
     let label = t!("console-person-grant-role", "key");

@@ -6,7 +6,6 @@ use postern_applications::LinkStatus;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, SendLimit};
 use postern_core::rules::limits;
 use postern_identity::i18n::time;
-use postern_identity::people::LifecycleState;
 
 use super::context::{PersonContext, factor_name, is_key};
 use super::key::offers_approval;
@@ -43,10 +42,7 @@ pub fn banner(context: &PersonContext) -> AnyView {
     };
 
     let text = text.or_else(|| if items.len() == 1 { items.pop() } else { None });
-    let shared_accounts = &context.person.losses.shared_accounts;
-    if context.account().state == LifecycleState::Disabled && !shared_accounts.is_empty() {
-        items.push(t!("console-person-knows-passwords", names = shared_accounts.iter().join(", "), people = 1));
-    }
+    items.extend(context.departure.describe_shared_accounts(1));
     let action = remedy(context).into_any();
 
     view! {

@@ -143,7 +143,8 @@ impl ApplicationService {
                 let application =
                     fields.create(id.clone(), Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
                 let application = application.map_err(ManagementRefusal::InvalidApplication)?;
-                let stored = self.check_application(&catalog, &groups, &application, None)?;
+                let mut stored = self.check_application(&catalog, &groups, &application, None)?;
+                stored.secret_entered_by = application.shared_account().and(self.admin.actor().id);
                 let need_passkey = self.need_passkey(&application, &groups).await?;
 
                 let mut event = self.application_event(Action::ApplicationRegistered, &application);
@@ -221,7 +222,10 @@ impl ApplicationService {
                 let fields = resolve_addresses(&self.admin.repository, fields, self.admin.now()).await?;
                 let zone = &self.admin.backend.settings.time_zone;
                 let changed = fields.change(current, tx.now, zone).map_err(ManagementRefusal::InvalidApplication)?;
-                let stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
+                let mut stored = self.check_application(&catalog, catalog.groups(), &changed, Some(current))?;
+                if changed.shared_account() != current.shared_account() {
+                    stored.secret_entered_by = self.admin.actor().id;
+                }
 
                 let change =
                     ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };

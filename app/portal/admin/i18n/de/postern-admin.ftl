@@ -85,3 +85,35 @@ admin-refusal-changed-since-preview = Nichts wurde gespeichert, weil sich seit d
 admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder erstellen Sie zuerst die Gruppe.
 admin-refusal-group-name = Die Gruppe { $name } gibt es bereits.
 admin-refusal-too-many-groups = Es kann höchstens { $count } Gruppen geben.
+
+## Departures
+
+departure-stays-signed-in = { $people ->
+        [one] Die Person bleibt möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
+       *[other] Die Personen bleiben möglicherweise bei { $names } angemeldet. Dort ist kein Back-Channel-Logout eingerichtet, daher kann Postern sie nicht abmelden. Beenden Sie ihre Sitzungen dort selbst.
+    }
+departure-knows-passwords = { $people ->
+        [one] Die Person erhält keine Codes mehr für diese gemeinsamen Konten, kennt aber vielleicht deren Passwörter. Ändern Sie diese: { $names }.
+       *[other] Die Personen erhalten keine Codes mehr für diese gemeinsamen Konten, kennen aber vielleicht deren Passwörter. Ändern Sie diese: { $names }.
+    }
+departure-applications = { $people ->
+        [one] Die Person verliert den Zugang zu { $names }.
+       *[other] Zusammengenommen verlieren die Personen den Zugang zu { $names }.
+    }
+departure-groups = { $people ->
+        [one] Die Person wird aus { $names } entfernt.
+       *[other] Zusammengenommen werden die Personen aus { $names } entfernt.
+    }
+departure-sessions = { $count ->
+        [one] { $number } Sitzung endet.
+       *[other] { $number } Sitzungen enden.
+    }
+departure-app-passwords = Diese App-Passwörter wurden kürzlich verwendet. Die Programme, die sie verwenden, fallen aus: { $names }.
+departure-admin-tokens = Diese Admin-Tokens werden widerrufen. Die Programme, die sie verwenden, fallen aus: { $names }.
+departure-invitations = { $count ->
+        [one] { $number } offene Einladung wird ebenfalls ungültig. Die eingeladene Person behält ihren Namen und ihre Gruppen und kann erneut eingeladen werden.
+       *[other] { $number } offene Einladungen werden ebenfalls ungültig. Die eingeladenen Personen behalten ihre Namen und Gruppen und können erneut eingeladen werden.
+    }
+departure-enrolling = Diese Personen haben eine Einladung angenommen, die ungültig wird, und noch keinen zweiten Faktor. Ihre Konten werden daher deaktiviert, bis jemand sie wieder aktiviert: { $names }.
+departure-recovery-links = Links zur Wiederherstellung, die mit diesem Zugang erstellt wurden, werden ungültig.
+departure-knows-secrets = Die TOTP-Geheimnisse dieser gemeinsamen Konten hat eine ausscheidende Person eingegeben, die weiterhin Codes berechnen könnte. Ersetzen Sie diese: { $names }.

@@ -85,3 +85,35 @@ admin-refusal-changed-since-preview = Nothing was saved, because something has c
 admin-refusal-no-group = There is no group { $name }. Check the name, or create the group first.
 admin-refusal-group-name = The group { $name } exists already.
 admin-refusal-too-many-groups = There can be at most { $count } groups.
+
+## Departures
+
+departure-stays-signed-in = { $people ->
+        [one] Postern cannot sign the person out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
+       *[other] Postern cannot sign these people out of { $names }, because back-channel logout is not set up there. They may stay signed in until you end their sessions in each application yourself.
+    }
+departure-knows-passwords = { $people ->
+        [one] The person gets no more codes for these shared accounts, but may know their passwords, so change those: { $names }.
+       *[other] These people get no more codes for these shared accounts, but may know their passwords, so change those: { $names }.
+    }
+departure-applications = { $people ->
+        [one] They lose access to { $names }.
+       *[other] Between them, they lose access to { $names }.
+    }
+departure-groups = { $people ->
+        [one] They are removed from { $names }.
+       *[other] Between them, they are removed from { $names }.
+    }
+departure-sessions = { $count ->
+        [one] { $number } session ends.
+       *[other] { $number } sessions end.
+    }
+departure-app-passwords = These app passwords were used lately, so the programs that use them stop working: { $names }.
+departure-admin-tokens = These admin tokens are revoked, so the programs that use them stop working: { $names }.
+departure-invitations = { $count ->
+        [one] { $number } open invitation that they sent stops working. The invited person keeps their name and groups, and can be invited again.
+       *[other] { $number } open invitations that they sent stop working. The invited people keep their names and groups, and can be invited again.
+    }
+departure-enrolling = These people accepted an invitation from them but have not added a second factor yet, so their accounts are disabled until someone enables them: { $names }.
+departure-recovery-links = Any recovery links that they issued stop working.
+departure-knows-secrets = They entered the TOTP secrets of these shared accounts, and could still compute the codes, so replace those secrets: { $names }.

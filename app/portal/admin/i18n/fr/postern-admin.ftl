@@ -85,3 +85,35 @@ admin-refusal-changed-since-preview = Rien n’a été enregistré, car quelque 
 admin-refusal-no-group = Le groupe { $name } n’existe pas. Vérifiez le nom, ou créez d’abord le groupe.
 admin-refusal-group-name = Le groupe { $name } existe déjà.
 admin-refusal-too-many-groups = Il ne peut pas y avoir plus de { $count } groupes.
+
+## Departures
+
+departure-stays-signed-in = { $people ->
+        [one] La personne peut rester connectée à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas l’en déconnecter. Fermez-y ses sessions vous-même.
+       *[other] Ces personnes peuvent rester connectées à { $names } : aucune déconnexion back-channel n’y est configurée, et Postern ne peut donc pas les en déconnecter. Fermez-y leurs sessions vous-même.
+    }
+departure-knows-passwords = { $people ->
+        [one] La personne ne reçoit plus de codes pour ces comptes partagés, mais peut en connaître les mots de passe. Changez-les : { $names }.
+       *[other] Ces personnes ne reçoivent plus de codes pour ces comptes partagés, mais peuvent en connaître les mots de passe. Changez-les : { $names }.
+    }
+departure-applications = { $people ->
+        [one] La personne perd l’accès à { $names }.
+       *[other] Prises ensemble, ces personnes perdent l’accès à { $names }.
+    }
+departure-groups = { $people ->
+        [one] La personne est retirée de { $names }.
+       *[other] Prises ensemble, ces personnes sont retirées de { $names }.
+    }
+departure-sessions = { $count ->
+        [one] { $number } session est fermée.
+       *[other] { $number } sessions sont fermées.
+    }
+departure-app-passwords = Ces mots de passe d’application ont servi récemment, et les programmes qui les utilisent cessent de fonctionner : { $names }.
+departure-admin-tokens = Ces jetons d’administration sont révoqués, et les programmes qui les utilisent cessent de fonctionner : { $names }.
+departure-invitations = { $count ->
+        [one] { $number } invitation en attente est annulée elle aussi. La personne invitée garde son nom et ses groupes, et peut être invitée de nouveau.
+       *[other] { $number } invitations en attente sont annulées elles aussi. Les personnes invitées gardent leur nom et leurs groupes, et peuvent être invitées de nouveau.
+    }
+departure-enrolling = Ces personnes ont accepté une invitation qui est annulée et n’ont pas encore de second facteur. Leurs comptes sont donc désactivés jusqu’à ce que quelqu’un les réactive : { $names }.
+departure-recovery-links = Les liens de récupération émis avec cet accès cessent de fonctionner.
+departure-knows-secrets = Les secrets TOTP de ces comptes partagés ont été saisis par une personne qui part, et qui pourrait encore calculer les codes. Remplacez-les : { $names }.

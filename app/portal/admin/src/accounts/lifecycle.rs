@@ -2,15 +2,17 @@
 
 use postern_core::assurance;
 use postern_core::engine::Transaction;
+use postern_core::metrics::best_effort;
 use postern_core::model::{Refusal, SourceEntry, Timestamp};
 use postern_identity::accounts::{UserEdit, address_of, tables};
-use postern_identity::audit::Action;
-use postern_identity::email::AccountChange;
+use postern_identity::audit::{Action, ActorKind};
+use postern_identity::email::{AccountChange, DepartureCause};
 use postern_identity::people::LifecycleState;
 use postern_identity::{DeletionReason, Suspension};
 
 use super::service::AccountService;
 use crate::account_action::AccountAction;
+use crate::departures::Departures;
 use crate::end_date::{EndDateChange, disable_if_ended};
 use crate::error::{AdminRefusal, Result};
 use crate::privileges::permissions_to_enable;
@@ -150,8 +152,16 @@ impl AccountService {
     /// the account is not found, or the admin may not change it.
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.admin.find_leaver(AccountAction::Delete, account).await?;
+        // Nobody sees what a script's deletion ends, and afterwards there is no record from which to work that out.
+        let departures = Departures::new(&self.admin);
+        let mut notice = None;
+        if self.admin.actor().kind == ActorKind::AdminToken {
+            notice =
+                best_effort("departure notice", departures.notice(id, DepartureCause::Deleted, None).await).flatten();
+        }
 
-        self.admin
+        let deleted: Result<()> = self
+            .admin
             .transact(async |tx| {
                 let mut edit = self.admin.edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
@@ -164,7 +174,10 @@ impl AccountService {
                 self.admin.deletion.stage(tx, edit, reason, self.admin.event(Action::AccountDeleted)).await?;
                 Ok(())
             })
-            .await
+            .await;
+        deleted?;
+        best_effort("departure notice", departures.announce(notice).await);
+        Ok(())
     }
 
     /// Checks that the portal keeps an administrator if `leaver` loses access, using [`require_other_administrator`].

@@ -8,7 +8,7 @@ use postern_core::engine::{InternalError, Paged, Transaction};
 use postern_core::model::Permission::{ManageApplications, ReadAccounts};
 use postern_core::model::{ApiKey, ApiKeyRecord, EmailAddress, EmailPermission, Issuer, SuspensionCause, UserId};
 use postern_identity::HandOver;
-use postern_identity::accounts::{address_of, tables};
+use postern_identity::accounts::{FoundAccount, address_of, tables};
 use postern_identity::audit::{Action, AuditEvent};
 use postern_identity::email::AccountChange;
 
@@ -80,23 +80,13 @@ impl ApiKeyService {
         Ok(self.view(api_key, account).await?)
     }
 
-    /// Returns the API keys that would stop working if these accounts were disabled or deleted. Only keys that are
-    /// active or being rotated are included.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the admin may not read accounts.
-    pub async fn depending_on(&self, accounts: &[UserId]) -> Result<Vec<ApiKeyView>> {
-        self.admin.require(ReadAccounts)?;
+    /// Returns the API keys that work for as long as this account is enabled. The caller checks the admin's permission.
+    pub(crate) async fn depending_on(&self, owner: &FoundAccount) -> Result<Vec<ApiKeyView>, InternalError> {
+        use ApiKeyStatus::{Active, OwnerDisabled, Rotating};
 
-        let mut views = Vec::new();
-        for account in self.admin.repository.load_accounts(accounts).await? {
-            let mut api_keys = self.admin.key_owners.of_account(account.id, &account.user).await?;
-            api_keys
-                .retain(|api_key| matches!(ApiKeyStatus::of(api_key), ApiKeyStatus::Active | ApiKeyStatus::Rotating));
-            views.extend(try_join_all(api_keys.into_iter().map(|api_key| self.view(api_key, Some(account.id)))).await?);
-        }
-        Ok(views)
+        let mut api_keys = self.admin.key_owners.of_account(owner.id, &owner.user).await?;
+        api_keys.retain(|api_key| matches!(ApiKeyStatus::of(api_key), Active | Rotating | OwnerDisabled));
+        try_join_all(api_keys.into_iter().map(|api_key| self.view(api_key, Some(owner.id)))).await
     }
 
     /// Suspends a key until an admin resumes it. The key's owner cannot resume it, and can only replace it.

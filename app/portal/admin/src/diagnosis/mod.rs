@@ -4,6 +4,6 @@ mod person;
 mod service;
 mod views;
 
-pub use person::{Losses, Person};
+pub use person::Person;
 pub use service::{DiagnosisService, Findings};
 pub use views::{Diagnosis, Reason, SignInMethod};

@@ -1,14 +1,12 @@
 //! Gathers what the console shows about one person.
 
-use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use postern_applications::ApplicationAccess;
 use postern_core::assurance;
 use postern_core::model::Permission::{self, ReadAccounts};
-use postern_core::model::{Event, EventKind, EventSource, Network, UserId};
+use postern_core::model::{Event, EventKind, EventSource, Network};
 use postern_identity::Device;
-use postern_identity::accounts::FoundAccount;
 use postern_identity::admission::inviter_name;
 
 use super::service::{Circumstances, DiagnosisService, Findings};
@@ -26,8 +24,6 @@ pub struct Person {
     pub sign_in: Findings,
     /// All applications, ordered by name.
     pub applications: Vec<ApplicationAccess>,
-    /// What the person would lose with their account or their invitation.
-    pub losses: Losses,
     /// The devices on which the person is signed in, most recently used first.
     pub devices: Vec<Device>,
     /// The person's own activity log, newest first.
@@ -48,70 +44,7 @@ pub struct Person {
     pub is_own_account: bool,
 }
 
-/// What one or several people lose if their accounts are disabled or their invitations are revoked.
-#[derive(Clone, Debug, Default)]
-pub struct Losses {
-    /// The names of the applications that any of them can open.
-    pub applications: BTreeSet<String>,
-    /// The names of the applications that any of them has signed in to and that do not accept back-channel logouts.
-    pub applications_without_logout: BTreeSet<String>,
-    /// The names of the shared accounts that admit any of them or that they have used, whose passwords they may know.
-    pub shared_accounts: BTreeSet<String>,
-    /// The names of the groups that administrators have put any of them into.
-    pub groups: BTreeSet<String>,
-}
-
 impl DiagnosisService {
-    /// Returns what these people would lose.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the admin may not read accounts.
-    pub async fn losses(&self, people: &[UserId]) -> Result<Losses> {
-        self.admin.require(ReadAccounts)?;
-        self.losses_of(&self.admin.repository.load_accounts(people).await?).await
-    }
-
-    async fn losses_of(&self, accounts: &[FoundAccount]) -> Result<Losses> {
-        let catalog = self.admin.registry.current().await?;
-        let mut losses = Losses::default();
-        for found in accounts {
-            let open_sessions = self.admin.grants.applications_without_logout(found.id, &found.user).await?;
-            losses.applications_without_logout.extend(open_sessions);
-
-            // A damaged address or group must not keep an admin from disabling somebody.
-            let Some((account, principal)) =
-                found.user.account.as_ref().zip(self.admin.principal(found, &catalog).ok())
-            else {
-                continue;
-            };
-            let access = catalog.explain_applications(&principal, self.admin.now());
-            let open = access.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
-            losses.applications.extend(open.map(|it| it.name.clone()));
-
-            let shared = access
-                .iter()
-                .filter(|it| it.admitted_as.is_some() || account.organisation.last_accesses.get(&it.id).is_some())
-                .filter(|it| catalog.find(&it.id).is_some_and(|application| application.shared_account().is_some()));
-            losses.shared_accounts.extend(shared.map(|it| it.name.clone()));
-
-            let given =
-                account.organisation.groups.iter().filter(|id| !account.organisation.has_group_from_directory(**id));
-            losses.groups.extend(given.filter_map(|id| catalog.groups().name(*id)).map(ToString::to_string));
-        }
-        Ok(losses)
-    }
-
-    /// Like [`Self::losses`], for the one person whom `account` names.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the admin may not read accounts, or no single account matches.
-    pub async fn losses_of_account(&self, account: AccountRef<'_>) -> Result<Losses> {
-        self.admin.require(ReadAccounts)?;
-        self.losses_of(&[self.admin.find_account(account).await?]).await
-    }
-
     /// Loads everything that the console shows about a person. To find out whether a rate limit blocks them, this
     /// assumes that they are on the network of their last sign-in. If this process cannot send email, pass the reason
     /// as `mail_failure`.
@@ -140,7 +73,6 @@ impl DiagnosisService {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
             applications: catalog.explain_applications(&self.admin.principal(&found, &catalog)?, now),
-            losses: self.losses_of(std::slice::from_ref(&found)).await?,
             devices,
             activity,
             token_factors: tokens.map(|token| token.factor.to_string()).collect(),

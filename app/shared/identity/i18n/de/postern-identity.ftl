@@ -149,6 +149,24 @@ mail-api-key-rotated = Ein MFA-API-Schlüssel wurde ersetzt
 mail-orphaned-api-keys = Die MFA-API-Schlüssel einer früheren Adresse wurden ausgesetzt
     .text = Die folgenden MFA-API-Schlüssel gehören zu einer E-Mail-Adresse, die nicht mehr mit Ihrem Konto verknüpft ist. Deshalb funktionieren sie nicht mehr.
     .note = Um sie wieder zu verwenden, wenden Sie sich an { $contact }.
+mail-departures = Prüfen Sie, was von ausscheidenden Personen abhängt
+    .text = Wenn der Zugang einer Person endet, fallen die Dienste und Skripte aus, die ihre Zugangsdaten verwenden, und ihre Einladungen werden ungültig. Das betrifft diese Personen:
+    .disabled = Das Konto von { $address } wurde deaktiviert
+    .deleted = Das Konto von { $address } wurde gelöscht
+    .end-date = { $address } hat Zugang bis einschließlich { $day }
+    .fact = { $label }: { $number }
+    .api-keys = MFA-API-Schlüssel
+    .app-passwords = Verwendete App-Passwörter
+    .admin-tokens = Admin-Tokens
+    .invitations = Offene Einladungen
+    .enrolling = Eingeladene, die noch keinen zweiten Faktor haben und den Zugang ebenfalls verlieren
+    .shared-accounts = Gemeinsame Konten
+    .others = { $count ->
+        [one] Dasselbe gilt für { $number } weitere Person.
+       *[other] Dasselbe gilt für { $number } weitere Personen.
+    }
+    .button = Personen anzeigen
+    .advice = Damit ein Dienst weiterläuft, übergeben Sie seinen MFA-API-Schlüssel an jemand anderen, oder geben Sie ihm das App-Passwort oder das Admin-Token einer anderen Person. Ändern Sie die Passwörter der gemeinsamen Konten, die auf der Seite einer deaktivierten Person stehen.
 mail-role-alert = Der Zugang zur Verwaltungskonsole wurde geändert
     .granted = { $address } hat eine Rolle in der Verwaltungskonsole erhalten.
     .key = { $address } kann die Verwaltungskonsole jetzt mit einem weiteren Passkey öffnen.

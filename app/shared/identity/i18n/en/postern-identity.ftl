@@ -153,6 +153,24 @@ mail-api-key-rotated = An MFA API key was rotated
 mail-orphaned-api-keys = The MFA API keys of a former address were suspended
     .text = The MFA API keys below belong to an email address that is no longer linked to your account, so they have stopped working.
     .note = To use them again, contact { $contact }.
+mail-departures = Check what depends on people who leave
+    .text = When somebody’s access ends, the services and scripts that use their credentials stop, and so do their invitations. That affects these people:
+    .disabled = { $address } was disabled
+    .deleted = { $address } was deleted
+    .end-date = { $address } has access until the end of { $day }
+    .fact = { $label }: { $number }
+    .api-keys = MFA API keys
+    .app-passwords = App passwords in use
+    .admin-tokens = Admin tokens
+    .invitations = Open invitations
+    .enrolling = Invited people who have no second factor yet, and lose access too
+    .shared-accounts = Shared accounts
+    .others = { $count ->
+        [one] The same applies to { $number } more person.
+       *[other] The same applies to { $number } more people.
+    }
+    .button = Show people
+    .advice = To keep a service running, hand its MFA API key over to someone else, or give it someone else’s app password or admin token. Change the passwords of the shared accounts, which the page of a disabled person lists.
 mail-role-alert = Access to the admin console has changed
     .granted = { $address } was given a role in the admin console.
     .key = { $address } can now open the admin console with another passkey.

@@ -157,6 +157,24 @@ mail-api-key-rotated = Une clé d’API MFA a été remplacée
 mail-orphaned-api-keys = Les clés d’API MFA d’une ancienne adresse ont été suspendues
     .text = Les clés d’API MFA ci-dessous appartiennent à une adresse e-mail qui n’est plus liée à votre compte. Elles ne fonctionnent donc plus.
     .note = Pour les rétablir, contactez { $contact }.
+mail-departures = Vérifiez ce qui dépend des personnes qui partent
+    .text = Lorsque l’accès d’une personne prend fin, les services et les scripts qui utilisent ses identifiants s’arrêtent, et ses invitations sont annulées. Cela concerne ces personnes :
+    .disabled = Le compte de { $address } a été désactivé
+    .deleted = Le compte de { $address } a été supprimé
+    .end-date = { $address } a accès jusqu’au { $day } inclus
+    .fact = { $label } : { $number }
+    .api-keys = Clés d’API MFA
+    .app-passwords = Mots de passe d’application utilisés
+    .admin-tokens = Jetons d’administration
+    .invitations = Invitations en attente
+    .enrolling = Personnes invitées qui n’ont pas encore de second facteur et perdent aussi leur accès
+    .shared-accounts = Comptes partagés
+    .others = { $count ->
+        [one] Il en va de même pour { $number } autre personne.
+       *[other] Il en va de même pour { $number } autres personnes.
+    }
+    .button = Afficher les personnes
+    .advice = Pour qu’un service continue de fonctionner, transférez sa clé d’API MFA à quelqu’un d’autre, ou donnez-lui le mot de passe d’application ou le jeton d’administration de quelqu’un d’autre. Changez les mots de passe des comptes partagés, que la page d’une personne désactivée énumère.
 mail-role-alert = L’accès à la console d’administration a changé
     .granted = { $address } a reçu un rôle dans la console d’administration.
     .key = { $address } peut désormais ouvrir la console d’administration avec une clé d’accès supplémentaire.

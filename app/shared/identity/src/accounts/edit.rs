@@ -9,11 +9,12 @@ use postern_core::model::{
 };
 
 use super::addresses::add_address_to_history;
+use super::departure_notices::count_credentials;
 use super::effects::Effects;
 use super::role_alerts::RoleAccess;
 use super::unique::UniqueKeys;
 use crate::audit::{Action, AuditEvent};
-use crate::email::AccountChange;
+use crate::email::{AccountChange, ProgramCredentials};
 use crate::people::{LifecycleState, PersonRow};
 
 /// A working copy of a user record. Change it, and then pass it to [`AccountEditor::save`](super::AccountEditor::save).
@@ -48,6 +49,7 @@ pub(crate) struct Derived {
     /// nothing else needs it.
     pub(super) proofs: Vec<(SessionHandle, FactorId)>,
     pub(super) disabled_at: Option<Timestamp>,
+    pub(super) credentials: ProgramCredentials,
     pub(super) last_report: Option<ChangeNumber>,
     pub(super) role: Option<RoleAccess>,
     pub(super) last_withdrawal: Option<ChangeNumber>,
@@ -69,6 +71,7 @@ impl Derived {
             second_factors: count_second_factors(user),
             proofs: proofs.collect(),
             disabled_at: account.and_then(Account::disabled_since),
+            credentials: count_credentials(user, now),
             last_report: account.and_then(|account| account.changes.last_report()),
             role: RoleAccess::of(user),
             last_withdrawal: account.and_then(|account| account.changes.last_withdrawal()),
@@ -111,7 +114,11 @@ impl Derived {
 
     /// Returns whether, since `before`, the account was disabled or its owner reported a change with "This wasn't me".
     pub(super) fn is_locked_since(&self, before: &Self) -> bool {
-        (self.disabled_at.is_some() && before.disabled_at.is_none()) || self.last_report != before.last_report
+        self.is_disabled_since(before) || self.last_report != before.last_report
+    }
+
+    pub(super) const fn is_disabled_since(&self, before: &Self) -> bool {
+        self.disabled_at.is_some() && before.disabled_at.is_none()
     }
 }
 

@@ -13,6 +13,7 @@ use postern_core::port::{Expect, Lane, LogEntry, NewJob};
 use strum::IntoEnumIterator as _;
 use tokio::sync::Notify;
 
+use super::departure_notices::is_unattended;
 use super::edit::{Derived, UserEdit, count_second_factors};
 use super::effects::{Effects, Recorders};
 use super::issuers::complete_enrolment;
@@ -157,6 +158,8 @@ impl AccountEditor {
                 copies_end_date: user.ends_at().is_some() && after.has_gained_address_since(&before),
                 forgotten_address: after.forgotten_address_since(&before),
             },
+            departure: (after.is_disabled_since(&before) && is_unattended(&user, &effects.audit))
+                .then_some(before.credentials),
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -209,6 +212,7 @@ impl AccountEditor {
             logs_out_everywhere: before.has_grants,
             withdraws_invitations: before.role.is_some(),
             api_keys: ApiKeyFollowUp::default(),
+            departure: None,
         };
         self.stage_follow_up(tx, &follow_up)?;
 
@@ -282,6 +286,7 @@ impl AccountEditor {
             logs_out_everywhere: logs_out,
             withdraws_invitations: has_withdrawn,
             api_keys: ApiKeyFollowUp { copies_end_date: account.ends_at.is_some(), ..ApiKeyFollowUp::default() },
+            departure: None,
         };
         if !follow_up.has_work() {
             return Ok(());

@@ -15,6 +15,7 @@
 //! | `unique`, `rebuild` | the indexes of values that only one account can have, and their repair after a restore |
 //! | `issuers` | whether the admin who issued an invitation or a recovery link still backs it |
 //! | `role_alerts`, `expiry_notices` | the emails about a new role, and about a credential that expires |
+//! | `departure_notices` | the email about what people's departures end |
 //! | `administrators` | sending an email to all administrators |
 //! | `last_email` | the delivery result of the last email to each account |
 //! | `records`, `tables` | the other records that belong to a user, and their store keys |
@@ -23,6 +24,7 @@ mod activity;
 mod addresses;
 mod administrators;
 mod cache;
+mod departure_notices;
 mod edit;
 mod editor;
 mod effects;
@@ -45,6 +47,7 @@ pub use activity::{ActivityLog, AuthEvent, log, log_result};
 pub use addresses::{address_factor, address_of, has_address, set_address};
 pub use administrators::email_administrators;
 pub use cache::RecordCache;
+pub use departure_notices::{app_passwords_in_use, queue_departure_notice, send_departure_notices};
 pub(crate) use edit::Derived;
 pub use edit::UserEdit;
 pub use editor::AccountEditor;

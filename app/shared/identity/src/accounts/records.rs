@@ -10,6 +10,7 @@ use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
 
 use crate::audit::Actor;
+use crate::email::{DepartureNotice, ProgramCredentials};
 
 /// An entry in the index of email addresses. It names the account that has the address now, can still restore it, or
 /// keeps it reserved.
@@ -82,12 +83,27 @@ pub struct FollowUp {
     pub withdraws_invitations: bool,
     /// The work for the account's API keys.
     pub api_keys: ApiKeyFollowUp,
+    /// Set if the account was disabled, and the administrators may have to be told. It counts what the account had.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub departure: Option<ProgramCredentials>,
 }
 
 impl FollowUp {
     pub(super) fn has_work(&self) -> bool {
-        self.ends_grants || self.withdraws_invitations || self.api_keys != ApiKeyFollowUp::default()
+        self.ends_grants
+            || self.withdraws_invitations
+            || self.departure.is_some()
+            || self.api_keys != ApiKeyFollowUp::default()
     }
+}
+
+/// The departures for the next email to the administrators.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct WaitingNotices {
+    pub named: Vec<DepartureNotice>,
+    /// How many further notices did not fit.
+    pub others: usize,
+    pub last_sent_at: Option<Timestamp>,
 }
 
 /// What must be done to an account's API keys after its address has changed. The default value does nothing.

@@ -16,6 +16,7 @@ use postern_core::seal::LookupKey;
 
 use super::records::{
     AddressEntry, CredentialEntry, EmailRecord, FollowUp, GrantIndex, InvitationTicket, RecoveryTicket, SetupLink,
+    WaitingNotices,
 };
 use crate::people::tables::DERIVED;
 use crate::unused::UnusedPeriod;
@@ -144,6 +145,16 @@ pub fn deleting_unused_since() -> RecordKey<UnusedPeriod> {
 /// The first reading of the clock since it last jumped ahead of the settled time.
 pub fn clock_reading() -> RecordKey<ClockReading> {
     RecordKey::new(Key::identity_slot(DERIVED), "clock-reading", KIB)
+}
+
+/// The departures that the administrators have yet to be told of.
+pub(super) fn departure_notices() -> RecordKey<WaitingNotices> {
+    RecordKey::new(Key::identity_slot(DERIVED), "departure-notices", 64 * KIB)
+}
+
+/// The time at which the administrators were told that an account's access ends at `ends_at`.
+pub fn end_date_announced(id: UserId, ends_at: Timestamp) -> RecordKey<Timestamp> {
+    RecordKey::new(Key::identity_slot(DERIVED), format_args!("end-date-announced/{id}/{}", ends_at.as_millis()), KIB)
 }
 
 /// The ids of the enabled administrators.

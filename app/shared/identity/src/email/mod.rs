@@ -7,6 +7,7 @@
 mod api_key_alert;
 mod backup_alert;
 mod delivery;
+mod departure_alert;
 mod directory_alert;
 mod expiring;
 mod factor_summary;
@@ -31,6 +32,8 @@ mod tests;
 pub use api_key_alert::ApiKeyAlert;
 pub use backup_alert::{BackupStep, backup_alert};
 pub use delivery::{DeliveryStatus, ServiceDelivery};
+pub(crate) use departure_alert::departure_alert;
+pub use departure_alert::{DepartureCause, DepartureNotice, ProgramCredentials};
 pub use directory_alert::directory_alert;
 pub(crate) use expiring::ExpiringCredential;
 pub use factor_summary::FactorSummary;

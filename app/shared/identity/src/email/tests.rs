@@ -209,6 +209,20 @@ fn samples() -> Vec<Sample> {
     let wiki = Some(("Wiki", Some(at())));
     let expiry = |kind| expiry_notice(sender(), owner(), kind, CHOSEN_NAME, at() + Duration::from_hours(7 * 24), at());
     let failing = |step| backup_alert(sender(), ada(), step, at() - Duration::from_hours(24), at());
+    let leaver = |address: &str, cause, count| super::DepartureNotice {
+        address: address.parse().expect("an address"),
+        cause,
+        api_keys: 1,
+        credentials: super::ProgramCredentials { app_passwords: count, admin_tokens: count },
+        invitations: count,
+        enrolling: count,
+        shared_accounts: count,
+    };
+    let leavers = [
+        leaver("grace@example.org", super::DepartureCause::Disabled, 2),
+        leaver("ben@example.org", super::DepartureCause::Deleted, 0),
+        leaver("kim@example.org", super::DepartureCause::EndDate(at()), 0),
+    ];
     let others = [
         ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/api-keys", Some(key.to_string())),
         ("BareInvitation", bare_invitation().render(sender(), at()), "/invitation#ticket=abc", None),
@@ -220,6 +234,7 @@ fn samples() -> Vec<Sample> {
         ("ReminderOfPasskey", super::reminder(sender(), owner(), true, wiki, at()), "/account/add/passkey", None),
         ("AppPasswordExpires", expiry(ExpiringKind::AppPassword), "/account/app-password", None),
         ("AdminTokenExpires", expiry(ExpiringKind::AdminToken), "/admin/tokens", None),
+        ("Departures", super::departure_alert(sender(), ada(), &leavers, 3, at()), "/admin/people", None),
         ("DirectoryHeld", directory_alert(sender(), ada(), 6, at()), "/admin/directory", None),
         ("Test", test(sender(), ada(), at()), "/", None),
     ];

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::FutureExt as _;
+use postern_admin::Ending;
 use postern_applications::ApplicationFields;
 use postern_core::port::{Key, Store as _};
 use postern_identity::Grants as _;
@@ -404,12 +405,14 @@ async fn removing_a_redirect_uri_from_a_file_ends_only_its_grants() {
 async fn admin_is_told_of_used_applications_that_take_no_logout() {
     let (app, _, _) = stored_wiki().await;
     let diagnosis = app.portal.admin.diagnosis();
-    assert!(diagnosis.losses_of_account(&ADA).await.done().applications_without_logout.is_empty());
+    let departures = app.portal.organisation.management.departures();
+    assert!(departures.of_account(&ADA, Ending::Account).await.done().applications_without_logout.is_empty());
 
     change_wiki(&app, &json!({ "backchannel_logout_uri": "" })).await;
     app.portal.admin.accounts().disable(&ADA).await.done();
     app.portal.upkeep.catch_up().await.expect("a store");
 
-    assert_eq!(Vec::from_iter(diagnosis.losses_of_account(&ADA).await.done().applications_without_logout), ["wiki"]);
+    let departure = departures.of_account(&ADA, Ending::Account).await.done();
+    assert_eq!(Vec::from_iter(departure.applications_without_logout), ["wiki"]);
     assert_eq!(diagnosis.diagnose(&ADA, None, None).await.done().applications_without_logout, ["wiki"]);
 }

@@ -1,22 +1,19 @@
 //! Executes the commands for accounts, invitations and the audit log. Like the console and the admin API, these
 //! commands work only through an [`Admin`], so they follow the same rules and record the same audit events.
 
-use std::fmt::Debug;
-
 use futures::TryStreamExt as _;
 use postern_admin::Admin;
-use postern_admin::Losses;
 use postern_admin::{
-    AccountAction, AccountOperation, AccountQuery, ActionOutcome, AuditQuery, ExportFormat, Result, parse_end_date,
+    AccountAction, AccountOperation, AccountQuery, ActionOutcome, AuditQuery, Departures, Ending, ExportFormat, Result,
+    parse_end_date,
 };
-use postern_core::metrics::best_effort;
 use postern_identity::admission::Invitee;
 use postern_identity::people::{AccountOrder, LifecycleState};
-use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
 use super::mail::invitation_output;
 use crate::commands::protocol::{AccountsCommand, AuditCommand, InvitationsCommand, InviteArgs};
+use crate::departure::report_departure;
 use crate::reply::{Output, Reply, load_all, send_chunks};
 use crate::text;
 
@@ -51,16 +48,12 @@ pub async fn accounts(
 
 async fn apply(admin: &Admin, account: &str, operation: &AccountOperation) -> Result<Output> {
     let action = operation.action;
-    if action == AccountAction::Delete {
-        let lookup = admin.diagnosis().losses_of_account(&account).await;
-        admin.apply(&account, operation).await?;
-        return Ok(access_ended(lookup));
+    let change = Box::pin(admin.apply(&account, operation));
+    if let Some(ending) = Ending::of(action) {
+        return report_departure(&Departures::new(admin), account, ending, change).await;
     }
 
-    Ok(match admin.apply(&account, operation).await? {
-        ActionOutcome::Done if action == AccountAction::Disable => {
-            access_ended(admin.diagnosis().losses_of_account(&account).await)
-        }
+    Ok(match change.await? {
         ActionOutcome::Done => Output::done(),
         ActionOutcome::State(state) if action == AccountAction::Enable => {
             account_state(state, "enable the person in the directory")
@@ -68,18 +61,6 @@ async fn apply(admin: &Admin, account: &str, operation: &AccountOperation) -> Re
         ActionOutcome::State(state) => account_state(state, "run `postern accounts enable ACCOUNT`"),
         ActionOutcome::RecoveryLink(link) => Output::new(&link, text::recovery_link),
     })
-}
-
-/// Reports that an account was disabled or deleted, and what is left to do by hand. The command succeeds even if the
-/// `lookup` of that has failed.
-fn access_ended(lookup: Result<Losses, impl Debug>) -> Output {
-    let losses = best_effort("list_applications", lookup.map_err(|error| format!("{error:?}")));
-    let json = json!({
-        "done": true,
-        "applications_without_logout": losses.as_ref().map(|it| &it.applications_without_logout),
-        "shared_accounts": losses.as_ref().map(|it| &it.shared_accounts),
-    });
-    Output::new(&json, |_| text::access_ended(losses.as_ref()))
 }
 
 /// Reports that a change was made. If the account is still disabled afterwards, adds the `remedy` that would enable it.
@@ -150,18 +131,4 @@ pub async fn audit(admin: &Admin, command: AuditCommand, replies: &Sender<Reply>
     let chunks =
         admin.audit().export(&AuditQuery { account, application, action, search, since, until }, format).await?;
     Ok(send_chunks(chunks, replies).await?)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn disabling_succeeds_with_a_warning_if_the_applications_cannot_be_listed() {
-        let output = access_ended(Err("the store is unavailable"));
-
-        assert!(!output.has_failed);
-        assert_eq!(output.json, json!({ "done": true, "applications_without_logout": null, "shared_accounts": null }));
-        assert!(output.text.starts_with("Done.\nCould not list"), "{}", output.text);
-    }
 }

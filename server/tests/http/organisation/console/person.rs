@@ -205,7 +205,8 @@ async fn invitation_is_resent_revoked_and_sent_anew_on_the_persons_page() {
     let page = browser.submit(&question, CHANGE, &[]).await;
     assert!(status(&page).contains("cannot sign in. The invitation was revoked."), "{}", status(&page));
 
-    let page = browser.submit(&page, CHANGE, &[]).await;
+    let question = follow(&mut browser, &page, "action=invite-again").await;
+    let page = browser.submit(&question, CHANGE, &[]).await;
     assert!(status(&page).contains("The invitation is valid until"));
 }
 
