@@ -49,7 +49,7 @@ impl Management {
     ///
     /// # Errors
     ///
-    /// Fails in the same cases as [`Admin::apply`](postern_admin::Admin::apply).
+    /// Fails in the same cases as [`postern_admin::AccountActions::apply`].
     pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
         let value = operation.value.as_deref().unwrap_or_default().trim();
         let approval_code = non_blank(operation.approval_code.as_ref());
@@ -67,7 +67,7 @@ impl Management {
             AccountAction::Remind => self.email().remind(account, &Reminder::SECOND_FACTOR).await?,
             AccountAction::RemindPasskey => self.email().remind(account, &Reminder::PASSKEY).await?,
             AccountAction::Unlink => self.directory().unlink(account).await?,
-            _ => return Ok(self.admin.apply(account, operation).await?),
+            _ => return Ok(self.admin.actions().apply(account, operation).await?),
         }
         Ok(ActionOutcome::Done)
     }

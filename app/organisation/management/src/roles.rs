@@ -11,8 +11,9 @@ use postern_admin::AccountRef;
 use postern_admin::Admin;
 use postern_admin::AdminRefusal;
 use postern_admin::Field;
+use postern_admin::changes::Change;
 use postern_admin::require_other_administrator;
-use postern_admin::targets::{Change, account_mut};
+use postern_admin::targets::account_mut;
 
 /// Grants and revokes roles.
 #[derive(Clone)]
@@ -38,12 +39,12 @@ impl RoleService {
     /// their own passkey, and with `LastAdministrator` if no other administrator would remain. A session is asked for a
     /// step-up for this request. Also fails if the account is not found, or the admin may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, approval_code: Option<&str>) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::GrantRole, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::GrantRole, account).await?.id;
         self.admin.require_person()?;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 if role != Role::Administrator {
                     self.admin.accounts().require_successor(tx, &edit).await?;
                 }
@@ -75,7 +76,8 @@ impl RoleService {
                 }
 
                 self.admin
-                    .save_change(tx, edit, self.admin.notified_change(AccountChange::RoleChanged(Some(role))))
+                    .changes()
+                    .save_change(tx, edit, self.admin.changes().notified_change(AccountChange::RoleChanged(Some(role))))
                     .await?;
                 Ok(())
             })
@@ -90,11 +92,11 @@ impl RoleService {
     /// Fails if the account has no role, and with `LastAdministrator` if no other administrator would remain. Also
     /// fails if the account is not found, or the admin may not change it.
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::RevokeRole, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::RevokeRole, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 self.admin.accounts().require_successor(tx, &edit).await?;
 
                 let account = account_mut(&mut edit.user)?;
@@ -103,6 +105,7 @@ impl RoleService {
 
                 let event = self.admin.event(Action::RoleRevoked).detail(grant.role.name());
                 self.admin
+                    .changes()
                     .save_change(tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) })
                     .await?;
                 Ok(())

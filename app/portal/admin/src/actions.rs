@@ -56,7 +56,20 @@ pub enum ActionOutcome {
     RecoveryLink(IssuedRecoveryLink),
 }
 
+/// Takes the actions that every portal offers on an account.
+#[derive(Clone, Copy)]
+pub struct AccountActions<'a> {
+    admin: &'a Admin,
+}
+
 impl Admin {
+    /// Returns the actions on accounts.
+    pub const fn actions(&self) -> AccountActions<'_> {
+        AccountActions { admin: self }
+    }
+}
+
+impl AccountActions<'_> {
     /// Carries out an action on an account, by calling the service method that implements it. That method checks the
     /// admin's permissions.
     ///
@@ -67,9 +80,9 @@ impl Admin {
     ///
     /// Fails if the admin lacks the permission or needs a step-up, if no account or more than one matches, if a value
     /// is invalid or taken, or if the change would remove the last administrator.
-    pub async fn apply(&self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
+    pub async fn apply(self, account: AccountRef<'_>, operation: &AccountOperation) -> Result<ActionOutcome> {
         let value = operation.value.as_deref().unwrap_or_default().trim();
-        let accounts = self.accounts();
+        let accounts = self.admin.accounts();
 
         match operation.action {
             AccountAction::Unlock => accounts.unlock(account).await?,
@@ -87,17 +100,19 @@ impl Admin {
                 accounts.set_address(account, &parse(value, Field::Address)?).await?;
             }
             AccountAction::SetEndDate => {
-                let ends_at = parse_end_date_or_never(value, &self.backend.settings.time_zone)?;
+                let ends_at = parse_end_date_or_never(value, &self.admin.backend.settings.time_zone)?;
                 return Ok(ActionOutcome::State(accounts.set_end_date(account, ends_at).await?));
             }
             AccountAction::Disable => accounts.disable(account).await?,
             AccountAction::Enable => return Ok(ActionOutcome::State(accounts.enable(account).await?)),
             AccountAction::Delete => accounts.delete(account).await?,
             AccountAction::SendInvitation | AccountAction::ResendInvitation => {
-                self.invitations().resend(&self.invited_address(account).await?).await?;
+                self.admin.invitations().resend(&self.invited_address(account).await?).await?;
             }
-            AccountAction::InviteAgain => self.invitations().invite_again(account).await.map(drop)?,
-            AccountAction::RevokeInvitation => self.invitations().revoke(&self.invited_address(account).await?).await?,
+            AccountAction::InviteAgain => self.admin.invitations().invite_again(account).await.map(drop)?,
+            AccountAction::RevokeInvitation => {
+                self.admin.invitations().revoke(&self.invited_address(account).await?).await?;
+            }
             AccountAction::AssignToken
             | AccountAction::AddGroup
             | AccountAction::RemoveGroup
@@ -112,9 +127,9 @@ impl Admin {
 
     /// Looks up an account and returns its email address, because the invitation service identifies accounts by
     /// address.
-    async fn invited_address(&self, account: AccountRef<'_>) -> Result<EmailAddress> {
-        self.require(SupportAccounts)?;
-        let found = self.find_account(account).await?;
+    async fn invited_address(self, account: AccountRef<'_>) -> Result<EmailAddress> {
+        self.admin.require(SupportAccounts)?;
+        let found = self.admin.targets().find_account(account).await?;
         Ok(address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?)
     }
 }

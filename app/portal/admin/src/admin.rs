@@ -15,7 +15,7 @@ use postern_core::factor::{Factors, passkey};
 use postern_core::model::{
     FactorId, FactorLevel, Issuer, Network, Permission, Refusal, Role, SessionContext, Timestamp, User, UserId,
 };
-use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserEdit, UserRepository, tables};
+use postern_identity::accounts::{AccountEditor, AccountPolicy, ActivityLog, UserRepository, tables};
 use postern_identity::audit::{
     Action, Actor, ActorKind, AuditEvent, AuditLog, Trial, digest_of, take_staged, watch_staged,
 };
@@ -57,9 +57,10 @@ impl Identity {
     }
 }
 
-/// Gives one admin access to the use cases. Each module of this crate adds the method that returns its own service.
+/// Says who is calling the use cases, checks their permissions, and commits on their behalf. Every other job has a type
+/// of its own, whose module adds the method that returns it.
 ///
-/// The fields and many methods check no permission, because use cases are built from them. Pages and API routes
+/// The fields and some of those types check no permission, because use cases are built from them. Pages and API routes
 /// therefore never get an `Admin`, but a `Management`, which offers only the services.
 #[derive(Clone)]
 pub struct Admin {
@@ -272,7 +273,7 @@ impl Admin {
     /// that the help desk does not have. A recent verification is not enough, because a thief who copied the session
     /// cookie would benefit from it too. Admin tokens and the command line have no cookie to steal, and always pass.
     ///
-    /// [`Self::transact`] and [`Self::save`] call this already. A use case has to call it only if it writes to the
+    /// [`Self::transact`] and [`save`](crate::changes::AccountChanges::save) call this already. A use case has to call it only if it writes to the
     /// store in another way. Such a write cannot be tried, so a trial gets no further than the real change would.
     pub fn require_assertion_if_needed(&self) -> Result<(), AdminRefusal> {
         let is_needed = self.exceeds_help_desk.load(Ordering::Relaxed) || (self.is_trial() && self.identity.is_stale);
@@ -300,15 +301,6 @@ impl Admin {
         self.require_assertion_if_needed().map(|()| true)
     }
 
-    /// Adds the admin's change to an account to the transaction. If an assertion is needed, this asks for it now rather
-    /// than at the commit, so that the use case does not use up a rate limit on a change that cannot go ahead yet.
-    pub async fn save(&self, tx: &mut Transaction<'_>, edit: UserEdit<'_>) -> Result<()> {
-        if !self.is_trial() {
-            self.require_assertion_if_needed()?;
-        }
-        Ok(Box::pin(self.editor.save(tx, edit)).await?)
-    }
-
     /// Returns a copy of this admin for a trial: a dry run whose transactions are dropped instead of committed, and
     /// which adds their audit events to `trial`. It spends no limit, and needs no passkey verification. It does record
     /// which permissions it uses, so that the real change asks for a verification if it needs one.
@@ -317,8 +309,7 @@ impl Admin {
         Self { trial: Some(trial), has_own_assertion: false, ..self.clone() }
     }
 
-    /// Returns whether this is a [trial](Self::for_trial), in which a use case must write nothing outside of
-    /// [`Self::transact`].
+    /// Returns whether this is a [trial](Self::for_trial).
     pub const fn is_trial(&self) -> bool {
         self.trial.is_some()
     }

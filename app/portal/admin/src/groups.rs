@@ -25,10 +25,23 @@ pub struct StagedGroups {
     pub all: Arc<Groups>,
 }
 
+/// Creates groups on behalf of an admin. It checks no permission.
+#[derive(Clone, Copy)]
+pub struct NewGroups<'a> {
+    admin: &'a Admin,
+}
+
 impl Admin {
+    /// Returns the ways to create groups.
+    pub const fn new_groups(&self) -> NewGroups<'_> {
+        NewGroups { admin: self }
+    }
+}
+
+impl NewGroups<'_> {
     /// Looks up the groups with these names. Any that do not exist yet are created in the transaction.
-    pub async fn stage_groups(&self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
-        let all = Arc::clone(self.registry.read(tx).await?.groups());
+    pub async fn stage_groups(self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
+        let all = Arc::clone(self.admin.registry.read(tx).await?.groups());
         let mut staged = StagedGroups { ids: Vec::new(), created: Vec::new(), all };
         self.stage_next_groups(tx, &mut staged, names)?;
         Ok(staged)
@@ -36,7 +49,7 @@ impl Admin {
 
     /// Like [`Self::stage_groups`], for a further account in the same transaction. `staged` then describes that account.
     pub(crate) fn stage_next_groups(
-        &self,
+        self,
         tx: &mut Transaction<'_>,
         staged: &mut StagedGroups,
         names: &[GroupName],
@@ -49,7 +62,7 @@ impl Admin {
                 continue;
             }
 
-            let group = Group { id: self.backend.entropy.id(), name: name.clone(), description: None };
+            let group = Group { id: self.admin.backend.entropy.id(), name: name.clone(), description: None };
             self.stage_new_group(tx, &staged.all, &group)?;
             staged.ids.push(group.id);
             staged.created.push(name.clone());
@@ -63,12 +76,13 @@ impl Admin {
 
     /// Creates those of the groups that do not exist, and returns their names. Every instance reloads all groups after
     /// each commit that creates one, so this makes as few commits as possible.
-    pub async fn create_groups(&self, names: &[GroupName]) -> Result<Vec<GroupName>> {
+    pub async fn create_groups(self, names: &[GroupName]) -> Result<Vec<GroupName>> {
         let mut created = Vec::new();
         for names in names.chunks(GROUPS_PER_COMMIT) {
             let staged: Result<_> = self
+                .admin
                 .transact(async |tx| {
-                    self.authorise_again(tx).await?;
+                    self.admin.authorise_again(tx).await?;
                     self.stage_groups(tx, names).await
                 })
                 .await;
@@ -79,14 +93,14 @@ impl Admin {
 
     /// Adds a new group to the transaction. `others` are the existing groups. Fails if there are too many of them, or
     /// if one has the same name.
-    pub fn stage_new_group(&self, tx: &mut Transaction<'_>, others: &Groups, group: &Group) -> Result<()> {
+    pub fn stage_new_group(self, tx: &mut Transaction<'_>, others: &Groups, group: &Group) -> Result<()> {
         check_available(others, &group.name)?;
         if others.count() >= MAX_GROUPS {
             return Err(AdminRefusal::TooManyGroups.into());
         }
-        self.registry.put_group(tx, group)?;
-        let event = self.event(Action::GroupCreated).detail(&group.name);
-        Ok(self.audit_log.stage(tx, event.change("description", None, group.description.as_deref()))?)
+        self.admin.registry.put_group(tx, group)?;
+        let event = self.admin.event(Action::GroupCreated).detail(&group.name);
+        Ok(self.admin.audit_log.stage(tx, event.change("description", None, group.description.as_deref()))?)
     }
 }
 

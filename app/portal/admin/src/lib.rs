@@ -10,7 +10,7 @@
 //! | module | service | contents |
 //! |---|---|---|
 //! | `accounts` | [`AccountService`] | changes to accounts |
-//! | `actions` | [`Admin::apply`] | taking an [`AccountAction`] |
+//! | `actions` | [`AccountActions`] | taking an [`AccountAction`] |
 //! | `api_keys` | [`ApiKeyService`] | the keys of the MFA API |
 //! | `audit` | [`AuditService`] | the audit log |
 //! | `departures` | [`Departures`] | what it ends when somebody leaves |
@@ -20,9 +20,9 @@
 //! | `status_api` | [`LogFilters`] | the status routes, which take a password and no role |
 //! | [`upkeep`] | [`Upkeep`](upkeep::Upkeep) | background work on accounts: follow-ups, summarised failures, unused accounts |
 //!
-//! The areas share [`admin`], which checks permissions, [`targets`], which finds and saves accounts, and [`error`].
-//! These and the other small modules are public, because the areas of `postern-management` are built from them too.
-//! [`checks`] lists what can be wrong with an installation.
+//! The areas share [`admin`], which checks permissions, [`targets`], which finds accounts, [`changes`], which saves
+//! them, and [`error`]. These and the other small modules are public, because the areas of `postern-management` are
+//! built from them too. [`checks`] lists what can be wrong with an installation.
 //!
 //! Tests are beside the code, and in `app/tests/integration/admin` and `server/tests/integration/cli`.
 
@@ -38,6 +38,7 @@ mod api_keys;
 mod attempt;
 mod audit;
 pub mod batches;
+pub mod changes;
 pub mod checks;
 mod departures;
 mod diagnosis;
@@ -59,7 +60,7 @@ pub mod views;
 
 pub use account_action::AccountAction;
 pub use accounts::{AccountService, IssuedRecoveryLink, require_other_administrator};
-pub use actions::{AccountOperation, ActionOutcome};
+pub use actions::{AccountActions, AccountOperation, ActionOutcome};
 pub use admin::Admin;
 pub use api_keys::{ApiKeyFilter, ApiKeyService, ApiKeyStatus, ApiKeyView};
 pub use attempt::Attempt;
@@ -72,7 +73,7 @@ pub use field::Field;
 pub use import_report::{FileProblems, first_entries};
 pub use inspection::{
     AccountPage, AccountQuery, AccountSummary, AccountView, AdminTokenView, DisabledBy, EmailStatus, EventView,
-    FactorView, InspectionService, LastEmail, SessionView,
+    FactorView, InspectionService, LastEmail, SessionView, Summaries,
 };
 pub use invitations::{
     ImportPreview, Invitation, InvitationReport, InvitationService, InviteeFields, PlannedInvitation,

@@ -109,7 +109,7 @@ impl AdminTokenService {
                 // A token outlives the session, so the admin must confirm this request with their passkey, whatever
                 // their role.
                 self.admin.need_assertion();
-                self.admin.save(tx, edit).await?;
+                self.admin.changes().save(tx, edit).await?;
                 Ok(value.to_text())
             })
             .await
@@ -134,7 +134,7 @@ impl AdminTokenService {
                 let event = self.admin.event(Action::AdminTokenRevoked).about(id, &edit.user).detail(&revoked.name);
                 edit.effects.audit.push(event);
                 account_mut(&mut edit.user)?.revoke_admin_tokens_if(|it| it.id == token);
-                Ok(self.admin.save(tx, edit).await?)
+                Ok(self.admin.changes().save(tx, edit).await?)
             })
             .await
     }

@@ -163,7 +163,7 @@ impl ApplicationService {
         let now = self.admin.now();
         let filter = AccountFilter { search, ..AccountFilter::default() };
         let is_admitted = self.admission(&catalog, application);
-        let after = self.admin.open_cursor(cursor)?;
+        let after = self.admin.summaries().open_cursor(cursor)?;
         let page =
             self.admin.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
 
@@ -207,7 +207,7 @@ impl ApplicationService {
     pub async fn refused_person(&self, refusal: &RefusalView) -> Result<Option<NamedPerson>> {
         self.admin.require(ReadAccounts)?;
         let Some(user_name) = &refusal.account else { return Ok(None) };
-        match self.admin.find_account(user_name).await {
+        match self.admin.targets().find_account(user_name).await {
             Ok(found) => Ok(NamedPerson::of(&found)),
             Err(AdminError::Refused(_)) => Ok(None),
             Err(error) => Err(error.into()),

@@ -81,8 +81,9 @@ impl ApplicationService {
         self.admin.require(ReadAccounts)?;
         let catalog = self.admin.registry.refresh().await?;
         let application = catalog.find(application).ok_or(ManagementRefusal::NoApplication)?;
-        let found = self.admin.find_account(account).await?;
-        let verdict = self.admin.principal(&found, &catalog)?.explain_application(application, self.admin.now());
+        let found = self.admin.targets().find_account(account).await?;
+        let verdict =
+            self.admin.targets().principal(&found, &catalog)?.explain_application(application, self.admin.now());
         let claims = match application.connection {
             Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, &catalog, &application.id)?,
             Connection::ReverseProxy(_) | Connection::Radius(_) | Connection::SharedAccount(_) => Claims::default(),

@@ -18,9 +18,10 @@ use postern_identity::people::{PersonRow, has_unverified_address};
 
 use postern_admin::Admin;
 use postern_admin::Field;
+use postern_admin::changes::record_change;
 use postern_admin::privileges;
 use postern_admin::require_other_administrator;
-use postern_admin::targets::{account_mut, record_change};
+use postern_admin::targets::account_mut;
 use postern_admin::{AdminError, AdminRefusal};
 
 /// Applies the changes of a plan on behalf of one actor: either the directory or an admin.
@@ -33,7 +34,7 @@ impl Applier {
     /// Creates the groups that are mapped from the directory. They are created even without members, so that admins can
     /// already give them access to applications.
     pub(super) async fn create_mapped_groups(&self, names: &[GroupName]) -> Result<(), InternalError> {
-        match self.admin.create_groups(names).await {
+        match self.admin.new_groups().create_groups(names).await {
             // A refusal means that the portal has too many groups. Carry on: the members of a group that cannot be
             // created are later reported as problems.
             Ok(_) | Err(AdminError::Refused(_)) => Ok(()),
@@ -73,9 +74,9 @@ impl Applier {
     async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
         self.admin
             .transact(async |tx| {
-                let groups = self.admin.stage_groups(tx, &change.after.groups).await?;
+                let groups = self.admin.new_groups().stage_groups(tx, &change.after.groups).await?;
                 let mut edit = match change.account {
-                    Some(account) => self.admin.edit(tx, account.id).await?,
+                    Some(account) => self.admin.changes().edit(tx, account.id).await?,
                     None => self.create_joiner(tx, change).await?,
                 };
                 self.check_planned_for(change, &edit.user, &groups.all)?;
@@ -88,7 +89,7 @@ impl Applier {
                     self.admin.invitations().send_invitation(tx, &mut edit, invitation, &groups.all).await?;
                 }
 
-                self.admin.save(tx, edit).await?;
+                self.admin.changes().save(tx, edit).await?;
                 Ok(())
             })
             .await
@@ -108,7 +109,7 @@ impl Applier {
     async fn commit_login_name(&self, change: &LoginNameChange) -> Result<()> {
         let LoginNameChange { person, name, is_dropped, .. } = change;
         let account = person.account.as_ref().or(person.address.as_ref()).ok_or(AdminRefusal::NoAccount)?;
-        let id = self.admin.find_id(account).await?;
+        let id = self.admin.targets().find_id(account).await?;
 
         self.admin
             .transact(async |tx| {
@@ -121,7 +122,7 @@ impl Applier {
                     self.drop_login_name(tx, edit, name).await?;
                 }
 
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 if account_mut(&mut edit.user)?.organisation.source_entry().is_none_or(|entry| entry.id != person.entry)
                 {
                     return Err(AdminRefusal::ChangedSincePreview.into());
@@ -142,7 +143,7 @@ impl Applier {
         link.give_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameGiven).detail(name);
-        self.admin.save_change(tx, edit, event.into()).await
+        self.admin.changes().save_change(tx, edit, event.into()).await
     }
 
     async fn drop_login_name(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, name: &str) -> Result<()> {
@@ -151,7 +152,7 @@ impl Applier {
         link.drop_login_name(name);
 
         let event = self.admin.event(Action::DirectoryNameDropped).detail(name);
-        self.admin.save_change(tx, edit, event.into()).await
+        self.admin.changes().save_change(tx, edit, event.into()).await
     }
 
     /// Creates an account in `tx` for a person who is new in the directory. Nobody can sign in to the account until its

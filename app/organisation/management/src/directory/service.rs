@@ -120,15 +120,15 @@ impl DirectoryService {
     /// entry, so that may ask for a step-up, and fails with `NotWithToken` for an admin token. Also fails if the
     /// account is not found, or the admin may not change it.
     pub async fn unlink(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::Unlink, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::Unlink, account).await?.id;
         self.admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 let account = account_mut(&mut edit.user)?;
                 account.disabled_at = account.disabled_since();
                 let link = account.organisation.directory.take().ok_or(ManagementRefusal::NotLinked)?;
                 let event = self.admin.event(Action::DirectoryUnlinked).detail(link.entry.dn);
-                Ok(self.admin.save_change(tx, edit, event.into()).await?)
+                Ok(self.admin.changes().save_change(tx, edit, event.into()).await?)
             })
             .await
     }

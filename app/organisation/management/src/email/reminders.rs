@@ -72,16 +72,16 @@ impl EmailService {
     /// `TooManyEmails` and [`Refusal::AccountDisabled`]. Also fails if the account is not found, or the admin may not
     /// change it.
     pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::Remind, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::Remind, account).await?.id;
         let catalog = self.admin.registry.current().await?;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 self.check_reminder(&edit.user, reminder)?;
                 let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
 
-                self.admin.count_email_to(tx, &address).await?;
+                self.admin.changes().count_email_to(tx, &address).await?;
                 let mut event = self.admin.event(Action::ReminderSent).address(&address);
                 if let Some(application) = reminder.application.as_ref().and_then(|name| catalog.find(name)) {
                     event = event.application(application.audited());

@@ -15,7 +15,8 @@ use super::service::{GroupService, find_group};
 use postern_admin::AccountAction;
 use postern_admin::AccountRef;
 use postern_admin::AdminRefusal;
-use postern_admin::targets::{account_mut, record_change};
+use postern_admin::changes::record_change;
+use postern_admin::targets::account_mut;
 
 impl GroupService {
     /// Adds an account to a group, and creates the group if it does not exist. Returns whether the group was created,
@@ -56,15 +57,15 @@ impl GroupService {
     /// Applies `change` to the account in one commit, and returns whether a group was created.
     async fn commit_memberships(&self, account: AccountRef<'_>, change: MembershipChange<'_>) -> Result<bool> {
         let action = if change.join.is_empty() { AccountAction::RemoveGroup } else { AccountAction::AddGroup };
-        let id = self.admin.find_for(action, account).await?.id;
+        let id = self.admin.targets().find_for(action, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let StagedGroups { created, all, .. } = self.admin.stage_groups(tx, change.create).await?;
+                let StagedGroups { created, all, .. } = self.admin.new_groups().stage_groups(tx, change.create).await?;
                 let Some(edit) = self.edit_memberships(tx, id, change, &all).await? else {
                     return tx.rollback_with(false);
                 };
-                self.admin.save(tx, edit).await?;
+                self.admin.changes().save(tx, edit).await?;
                 Ok(!created.is_empty())
             })
             .await
@@ -78,14 +79,14 @@ impl GroupService {
         account: AccountRef<'_>,
         group: &GroupName,
     ) -> Result<Arc<Groups>> {
-        let id = self.admin.find_for(AccountAction::AddGroup, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::AddGroup, account).await?.id;
         let group = slice::from_ref(group);
-        let staged = self.admin.stage_groups(tx, group).await?;
+        let staged = self.admin.new_groups().stage_groups(tx, group).await?;
 
         let change = MembershipChange { create: group, join: group, leave: &[] };
         let Some(edit) = self.edit_memberships(tx, id, change, &staged.all).await? else { return Ok(staged.all) };
 
-        self.admin.save(tx, edit).await?;
+        self.admin.changes().save(tx, edit).await?;
         Ok(staged.all)
     }
 
@@ -97,7 +98,7 @@ impl GroupService {
         change: MembershipChange<'_>,
         groups: &Groups,
     ) -> Result<Option<UserEdit<'_>>> {
-        let mut edit = self.admin.edit(tx, id).await?;
+        let mut edit = self.admin.changes().edit(tx, id).await?;
         let changes = change.apply(account_mut(&mut edit.user)?, groups)?;
         if changes.is_empty() {
             return Ok(None);

@@ -92,7 +92,7 @@ impl GroupService {
             .transact(async |tx| {
                 self.admin.authorise_again(tx).await?;
                 let catalog = self.admin.registry.read(tx).await?;
-                self.admin.stage_new_group(tx, catalog.groups(), &group)?;
+                self.admin.new_groups().stage_new_group(tx, catalog.groups(), &group)?;
                 Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)))
             })
             .await

@@ -25,7 +25,8 @@ use postern_admin::AccountRef;
 use postern_admin::Admin;
 use postern_admin::AdminRefusal;
 use postern_admin::batches::{BATCH_SIZE, Batches};
-use postern_admin::targets::{Change, account_mut};
+use postern_admin::changes::Change;
+use postern_admin::targets::account_mut;
 
 /// The number of tokens on a page.
 const PAGE_SIZE: usize = 100;
@@ -206,7 +207,7 @@ impl HardwareTokenService {
     pub async fn assign(&self, serial: &str, account: Option<AccountRef<'_>>) -> Result<()> {
         self.admin.require(SupportAccounts)?;
         let target = match account {
-            Some(account) => Some(self.admin.find_for(AccountAction::AssignToken, account).await?.id),
+            Some(account) => Some(self.admin.targets().find_for(AccountAction::AssignToken, account).await?.id),
             None => None,
         };
         self.move_token(serial, target, |_| Ok(())).await
@@ -218,7 +219,7 @@ impl HardwareTokenService {
     ///
     /// Also fails with `HardwareTokenAssigned` if somebody has the token.
     pub async fn assign_free(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
-        let target = self.admin.find_for(AccountAction::AssignToken, account).await?.id;
+        let target = self.admin.targets().find_for(AccountAction::AssignToken, account).await?.id;
         let check =
             |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(ManagementRefusal::HardwareTokenAssigned));
         self.move_token(serial, Some(target), check).await
@@ -230,7 +231,7 @@ impl HardwareTokenService {
     ///
     /// Fails with `NotAssignee` if the account does not have the token, and in the same cases as [`Self::assign`].
     pub async fn take_back(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
-        let expected = self.admin.find_target(SupportAccounts, account).await?.id;
+        let expected = self.admin.targets().find_target(SupportAccounts, account).await?.id;
         let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(ManagementRefusal::NotAssignee) };
         self.move_token(serial, None, check).await
     }
@@ -277,12 +278,12 @@ impl HardwareTokenService {
         }
 
         let event = self.admin.event(Action::HardwareTokenWithdrawn).detail(serial);
-        Ok(self.admin.save_change(tx, edit, Change { event, notification }).await?)
+        Ok(self.admin.changes().save_change(tx, edit, Change { event, notification }).await?)
     }
 
     async fn give_token_to(&self, tx: &mut Transaction<'_>, id: UserId, token: &InventoryRecord) -> Result<()> {
         let serial = token.serial.as_str();
-        let mut edit = self.admin.edit(tx, id).await?;
+        let mut edit = self.admin.changes().edit(tx, id).await?;
         if edit.user.is_disabled_or_ended(tx.now) {
             return Err(Refusal::AccountDisabled.into());
         }
@@ -299,8 +300,8 @@ impl HardwareTokenService {
             let factor = self.admin.backend.entropy.id();
             tokens.push(AssignedToken { serial: serial.to_owned(), factor, last_state: Secret::new(Vec::new()) });
         }
-        let change = self.admin.notified_change(AccountChange::TokenAssigned(serial.to_owned()));
-        Ok(self.admin.save_change(tx, edit, change).await?)
+        let change = self.admin.changes().notified_change(AccountChange::TokenAssigned(serial.to_owned()));
+        Ok(self.admin.changes().save_change(tx, edit, change).await?)
     }
 
     /// Deletes an unassigned token and its seed. If the token was ever used, a hash of its seed is kept so that it

@@ -138,7 +138,7 @@ impl OverviewService {
             expired_invitations: self.named_people(expired).await?,
             rejected_invitations: StatusMatches {
                 total: rejected.total,
-                first: self.admin.load_summaries(&rejected.first).await?,
+                first: self.admin.summaries().load_summaries(&rejected.first).await?,
             },
             previous_secrets,
             old_signing_keys_since: self.old_signing_keys_since(&catalog).await?,

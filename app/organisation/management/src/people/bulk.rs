@@ -98,7 +98,7 @@ impl PeopleService {
         let ids = match selection {
             Selection::People(ids) => distinct(&ids)?,
             Selection::Matching { query, cursor } => {
-                let page = self.admin.find_people(&query, cursor, MAX_BULK).await?;
+                let page = self.admin.summaries().find_people(&query, cursor, MAX_BULK).await?;
                 preview.remaining = page.total - page.offset - page.ids.len();
                 preview.next = page.next;
                 page.ids

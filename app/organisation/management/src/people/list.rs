@@ -55,7 +55,7 @@ impl PeopleService {
     /// Fails if the admin may not read accounts, or a member of the query is invalid.
     pub async fn list(&self, query: &AccountQuery, cursor: Option<String>) -> Result<PeopleList> {
         self.admin.require(ReadAccounts)?;
-        let page = self.admin.find_people(query, cursor, PAGE_SIZE).await?;
+        let page = self.admin.summaries().find_people(query, cursor, PAGE_SIZE).await?;
         let mut people = self.load_people(&page.ids).await?;
         // The index records only the day of each sign-in, but the list shows the time as well, so sort the page again
         // by the exact time.
@@ -74,7 +74,7 @@ impl PeopleService {
     /// As [`Self::list`].
     pub async fn export(&self, query: &AccountQuery) -> Result<BoxStream<'static, Result<String, InternalError>>> {
         self.admin.require(ReadAccounts)?;
-        let ids = self.admin.find_people(query, None, usize::MAX).await?.ids;
+        let ids = self.admin.summaries().find_people(query, None, usize::MAX).await?.ids;
         let service = self.clone();
         let batches = stream::iter(ids).chunks(EXPORT_BATCH).then(move |ids| {
             let service = service.clone();
@@ -84,7 +84,7 @@ impl PeopleService {
     }
 
     async fn load_people(&self, ids: &[UserId]) -> Result<Vec<ListedPerson>, InternalError> {
-        let accounts = self.admin.load_with_summaries(ids).await?.into_iter();
+        let accounts = self.admin.summaries().load_with_summaries(ids).await?.into_iter();
         Ok(accounts
             .map(|(found, summary)| ListedPerson::new(summary, &found, self.applicable_actions(&found)))
             .collect())

@@ -28,15 +28,15 @@ impl AccountService {
     /// Fails with `LastAdministrator` if no other administrator would remain. Also fails if the account is not found,
     /// or the admin may not change it.
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.find_leaver(AccountAction::Disable, account).await?;
+        let id = self.admin.targets().find_leaver(AccountAction::Disable, account).await?;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit_for_disabling(tx, id).await?;
+                let mut edit = self.admin.changes().edit_for_disabling(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
                 assurance::disable(&mut edit.user, tx.now);
                 self.admin.key_owners.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
-                self.admin.save_change(tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
+                self.admin.changes().save_change(tx, edit, self.admin.event(Action::AccountDisabled).into()).await?;
                 Ok(())
             })
             .await
@@ -51,11 +51,11 @@ impl AccountService {
     /// Fails with `DisabledByDirectory` or `EndDatePassed`, or if another account has its address. Also fails if the
     /// account is not found, or if it has access that the admin is not allowed to grant.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<LifecycleState> {
-        let id = self.admin.find_for(AccountAction::Enable, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::Enable, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 self.check_may_enable(&edit).await?;
                 if edit.user.has_ended(tx.now) {
                     return Err(AdminRefusal::EndDatePassed.into());
@@ -69,7 +69,7 @@ impl AccountService {
                 self.resume_if_enabled(tx, &edit).await?;
 
                 let state = LifecycleState::of(&edit.user);
-                self.admin.save_change(tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
+                self.admin.changes().save_change(tx, edit, self.admin.event(Action::AccountEnabled).into()).await?;
                 Ok(state)
             })
             .await
@@ -84,12 +84,12 @@ impl AccountService {
     /// Fails with `EndDateInPast` or `OwnEndDate`, and with `LastAdministrator` if no other administrator without an
     /// end date would remain. Also fails if the account is not found, or the admin may not change it.
     pub async fn set_end_date(&self, account: AccountRef<'_>, ends_at: Option<Timestamp>) -> Result<LifecycleState> {
-        let id = self.admin.find_for(AccountAction::SetEndDate, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::SetEndDate, account).await?.id;
 
         self.admin
             .transact(async |tx| {
                 let now = tx.now;
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 let change = EndDateChange { old: edit.user.ends_at(), new: ends_at };
                 change.check_in_future(now)?;
                 if change.is_extension() {
@@ -105,7 +105,7 @@ impl AccountService {
                 self.admin.key_owners.suspend_keys(tx, id, &edit.user, Suspension::EndDateChanged).await?;
 
                 let state = LifecycleState::of(&edit.user);
-                self.admin.save_change(tx, edit, change.event(&self.admin).into()).await?;
+                self.admin.changes().save_change(tx, edit, change.event(&self.admin).into()).await?;
                 Ok(state)
             })
             .await
@@ -151,7 +151,7 @@ impl AccountService {
     /// Fails with `StillInDirectory`, or with `LastAdministrator` if no other administrator would remain. Also fails if
     /// the account is not found, or the admin may not change it.
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.find_leaver(AccountAction::Delete, account).await?;
+        let id = self.admin.targets().find_leaver(AccountAction::Delete, account).await?;
         // Nobody sees what a script's deletion ends, and afterwards there is no record from which to work that out.
         let departures = Departures::new(&self.admin);
         let mut notice = None;
@@ -163,7 +163,7 @@ impl AccountService {
         let deleted: Result<()> = self
             .admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 self.require_successor(tx, &edit).await?;
                 if account_mut(&mut edit.user)?.organisation.source_entry().is_some_and(SourceEntry::is_enabled) {
                     return Err(AdminRefusal::StillInDirectory.into());

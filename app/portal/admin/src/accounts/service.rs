@@ -28,9 +28,10 @@ use utoipa::ToSchema;
 
 use crate::account_action::AccountAction;
 use crate::admin::{Admin, step_up};
+use crate::changes::{Change, record_change};
 use crate::error::{AdminRefusal, Result};
 use crate::field::Field;
-use crate::targets::{AccountRef, Change, account_mut, record_change};
+use crate::targets::{AccountRef, account_mut};
 
 /// A recovery link. Postern does not email it, so you must pass it to the account's owner by another channel.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -76,11 +77,8 @@ impl AccountService {
     /// `TooManyUnlocks`, unless the admin has `accounts:manage`.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn unlock(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.admin.find_for(AccountAction::Unlock, account).await?;
-        self.admin.update_account(found.id, |edit| self.stage_unlock(edit)).await?;
-        if self.admin.is_trial() {
-            return Ok(());
-        }
+        let found = self.admin.targets().find_for(AccountAction::Unlock, account).await?;
+        self.admin.changes().update_account(found.id, |edit| self.stage_unlock(edit)).await?;
         Ok(self.reset_email_code_failures(&found.user).await?)
     }
 
@@ -104,7 +102,7 @@ impl AccountService {
 
         self.reset_attempts(edit);
         lockout::clear_failures(edit);
-        Ok(self.admin.notified_change(AccountChange::Unblocked))
+        Ok(self.admin.changes().notified_change(AccountChange::Unblocked))
     }
 
     /// Removes all second factors, recovery codes and app passwords, and ends all sessions. If the account had a second
@@ -115,8 +113,9 @@ impl AccountService {
     /// Fails with `OwnAccount` for the admin's own account. Also fails if the account is not found, or the admin may
     /// not change it.
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.admin.find_for(AccountAction::ResetFactors, account).await?;
+        let found = self.admin.targets().find_for(AccountAction::ResetFactors, account).await?;
         self.admin
+            .changes()
             .update_account(found.id, |edit| {
                 // Reset the counts of failed attempts, because they belong to the factors that are being removed.
                 self.reset_attempts(edit);
@@ -124,7 +123,7 @@ impl AccountService {
                 assurance::revoke_factors(user, None, |factor| factor.kind != email_code::KIND);
                 assurance::revoke_access(user, None);
                 account_mut(user)?.forget_browsers();
-                Ok(self.admin.notified_change(AccountChange::FactorsReset))
+                Ok(self.admin.changes().notified_change(AccountChange::FactorsReset))
             })
             .await
     }
@@ -137,15 +136,16 @@ impl AccountService {
     /// Fails if the factor is unknown, and with `OwnAccount` for the admin's own account. Also fails if the account is
     /// not found, or the admin may not change it.
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
-        let account = self.admin.find_for(AccountAction::RemoveFactor, account).await?.id;
-        self.admin.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
+        let account = self.admin.targets().find_for(AccountAction::RemoveFactor, account).await?.id;
+        self.admin.changes().update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
     }
 
     fn revoke_factor(&self, user: &mut User, id: FactorId) -> Result<Change> {
         let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
         let factor = factor.ok_or(AdminRefusal::Invalid(Field::Factor))?.clone();
         assurance::revoke_factors(user, None, |factor| factor.id == id);
-        let mut change = self.admin.notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
+        let mut change =
+            self.admin.changes().notified_change(AccountChange::FactorRemoved(FactorSummary::new(user, &factor)));
         change.event.factor = Some(factor.kind);
         Ok(change)
     }
@@ -159,8 +159,9 @@ impl AccountService {
     /// account has a role. Also fails if the account is not found, or the admin may not change it.
     pub async fn approve_passkey(&self, account: AccountRef<'_>, approval_code: &str) -> Result<()> {
         self.admin
-            .update_account(self.admin.find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
-                Ok(self.admin.notified_change(self.stage_approval(edit, approval_code)?))
+            .changes()
+            .update_account(self.admin.targets().find_for(AccountAction::ApproveKey, account).await?.id, |edit| {
+                Ok(self.admin.changes().notified_change(self.stage_approval(edit, approval_code)?))
             })
             .await
     }
@@ -199,8 +200,9 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the admin may not manage it.
     pub async fn open_enrolment_window(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::OpenEnrolment, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::OpenEnrolment, account).await?.id;
         self.admin
+            .changes()
             .update_account(id, |UserEdit { user, effects, .. }| {
                 account_mut(user)?.enrolment_window = EnrolmentWindow::starting_at(effects.now);
                 Ok(self.admin.event(Action::EnrolmentWindowOpened).into())
@@ -227,7 +229,7 @@ impl AccountService {
     /// Fails if the account is disabled or a factor is unknown, and with `OwnAccount` for the admin's own account. Also
     /// fails if the account is not found, or the admin may not change it.
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
-        let found = self.admin.find_for(AccountAction::RecoveryLink, account).await?;
+        let found = self.admin.targets().find_for(AccountAction::RecoveryLink, account).await?;
 
         let link = self
             .admin
@@ -235,7 +237,7 @@ impl AccountService {
                 let issuer = self.admin.issue(tx).await?;
                 let link = RecoveryLink { nonce: self.admin.backend.entropy.id(), issued_at: tx.now, issuer };
 
-                let mut edit = self.admin.edit(tx, found.id).await?;
+                let mut edit = self.admin.changes().edit(tx, found.id).await?;
                 if edit.user.is_disabled_or_ended(tx.now) {
                     return Err(Refusal::AccountDisabled.into());
                 }
@@ -249,7 +251,7 @@ impl AccountService {
                 let issuer = load_issuer(tx, issuer).await?;
                 let change =
                     AccountChange::RecoveryLinkIssued(Box::new(Recovery { issuer, removed, intruder_since: None }));
-                self.admin.save_change(tx, edit, self.admin.notified_change(change)).await?;
+                self.admin.changes().save_change(tx, edit, self.admin.changes().notified_change(change)).await?;
                 Ok(link)
             })
             .await?;
@@ -302,11 +304,11 @@ impl AccountService {
         new: &EmailAddress,
         name: Option<&str>,
     ) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::SetAddress, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::SetAddress, account).await?.id;
 
         self.admin
             .transact(async |tx| {
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 if let Some(name) = name {
                     let change = self.rename(&mut edit.user, name)?;
                     record_change(&mut edit, change)?;
@@ -337,12 +339,12 @@ impl AccountService {
                     let catalog = self.admin.registry.current().await?;
                     let invitation = PendingInvitation { resent_by, ..invitation };
                     self.admin.invitations().send_invitation(tx, &mut edit, invitation, catalog.groups()).await?;
-                    self.admin.count_email_to(tx, new).await?;
+                    self.admin.changes().count_email_to(tx, new).await?;
                 }
 
                 let Change { event, notification } =
-                    self.admin.notified_change(AccountChange::AddressChanged(new.masked()));
-                self.admin.save_change(tx, edit, Change { event: event.address(new), notification }).await?;
+                    self.admin.changes().notified_change(AccountChange::AddressChanged(new.masked()));
+                self.admin.changes().save_change(tx, edit, Change { event: event.address(new), notification }).await?;
                 Ok(())
             })
             .await
@@ -379,10 +381,11 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the admin may not change it.
     pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::EndSessions, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::EndSessions, account).await?.id;
         self.admin
+            .changes()
             .update_account(id, |edit| {
-                let change = self.admin.notified_change(AccountChange::SessionsEnded);
+                let change = self.admin.changes().notified_change(AccountChange::SessionsEnded);
                 let tokens = edit.user.admin_tokens().iter();
                 let event = tokens.fold(change.event.change("device", Some("all"), None), |event, token| {
                     event.change("admin_token", Some(&token.name), None)
@@ -399,13 +402,14 @@ impl AccountService {
     ///
     /// Fails if the account is not found, the admin may not change it, or the device is not signed in.
     pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
-        let id = self.admin.find_for(AccountAction::SignOutDevice, account).await?.id;
+        let id = self.admin.targets().find_for(AccountAction::SignOutDevice, account).await?.id;
         if !self.admin.repository.is_signed_in_on(id, device).await? {
             return Err(AdminRefusal::Invalid(Field::Device).into());
         }
         self.admin
+            .changes()
             .update_account(id, |UserEdit { user, .. }| {
-                let change = self.admin.notified_change(AccountChange::SessionsEnded);
+                let change = self.admin.changes().notified_change(AccountChange::SessionsEnded);
                 let browsers = Device::of_sessions(&self.admin.backend, user, |_| Vec::new());
                 let found = browsers.into_iter().find(|browser| browser.handle == device);
                 let name = found.map_or_else(|| device.to_string(), |found| found.browser.to_string());
@@ -422,8 +426,8 @@ impl AccountService {
     /// An invalid name, or `NameFromDirectory`.
     /// Also fails if the account is not found, or the admin may not change it.
     pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
-        let found = self.admin.find_for(AccountAction::SetName, account).await?;
-        self.admin.update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
+        let found = self.admin.targets().find_for(AccountAction::SetName, account).await?;
+        self.admin.changes().update_account(found.id, |edit| self.rename(&mut edit.user, name)).await
     }
 
     fn rename(&self, user: &mut User, name: &str) -> Result<Change> {

@@ -14,8 +14,9 @@ use postern_identity::email::AccountChange;
 
 use super::views::{ApiKeyFilter, ApiKeyStatus, ApiKeyView};
 use crate::admin::Admin;
+use crate::changes::Change;
 use crate::error::{AdminRefusal, Result};
-use crate::targets::{AccountRef, Change, account_mut};
+use crate::targets::{AccountRef, account_mut};
 use crate::views::PAGE_SIZE;
 
 /// How many [pages of stored keys](postern_identity::ApiKeys::page) one search reads.
@@ -201,12 +202,12 @@ impl ApiKeyService {
     /// `NoApiKey`, `ApiKeyEnded`, `ApiKeyRotating`, `InactiveRecipient`, `SameOwner` or `TooManyApiKeys`. Also fails if
     /// the account is not found, or the admin may not manage applications.
     pub async fn hand_over(&self, handle: &str, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.find_target(ManageApplications, account).await?.id;
+        let id = self.admin.targets().find_target(ManageApplications, account).await?.id;
 
         self.admin
             .transact(async |tx| {
                 let mut api_key = self.load(tx, handle).await?;
-                let mut edit = self.admin.edit(tx, id).await?;
+                let mut edit = self.admin.changes().edit(tx, id).await?;
                 let is_active = edit.user.has_proved_address() && !edit.user.is_disabled_or_ended(tx.now);
                 let address = address_of(&edit.user)?.filter(|_| is_active).ok_or(AdminRefusal::InactiveRecipient)?;
 
@@ -232,7 +233,9 @@ impl ApiKeyService {
                 api_key.owner_ends_at = edit.user.ends_at();
                 api_key.hand_over(address, Some(Issuer { account: id, change, token: None }));
                 match self.admin.key_owners.hand_over(tx, &api_key, &former).await? {
-                    HandOver::Staged => self.admin.save_change(tx, edit, Change { event, notification }).await?,
+                    HandOver::Staged => {
+                        self.admin.changes().save_change(tx, edit, Change { event, notification }).await?;
+                    }
                     HandOver::Rotating => return Err(AdminRefusal::ApiKeyRotating.into()),
                     HandOver::TooManyKeys => return Err(AdminRefusal::TooManyApiKeys.into()),
                 }

@@ -241,7 +241,7 @@ impl AuditService {
         self.admin.upkeep().flush_failures().await;
         let catalog = self.admin.registry.current().await?;
         let account = match non_blank(query.account.as_ref()) {
-            Some(account) => Some(self.admin.find_id(&account).await?),
+            Some(account) => Some(self.admin.targets().find_id(&account).await?),
             None => None,
         };
         let search = match non_blank(query.search.as_ref()) {

@@ -45,7 +45,7 @@ impl Departures {
     /// Fails if the admin may not read accounts, or no single account matches.
     pub async fn of_account(&self, account: AccountRef<'_>, ending: Ending) -> Result<Departure> {
         self.admin.require(ReadAccounts)?;
-        Ok(self.list(&[self.admin.find_account(account).await?], ending).await?)
+        Ok(self.list(&[self.admin.targets().find_account(account).await?], ending).await?)
     }
 
     pub(super) async fn list(&self, leavers: &[FoundAccount], ending: Ending) -> Result<Departure, InternalError> {
@@ -86,7 +86,7 @@ impl Departures {
 
     fn add_applications(&self, departure: &mut Departure, leaver: &FoundAccount, account: &Account, catalog: &Catalog) {
         // A damaged address or group must not keep an admin from disabling somebody.
-        let Ok(principal) = self.admin.principal(leaver, catalog) else { return };
+        let Ok(principal) = self.admin.targets().principal(leaver, catalog) else { return };
 
         for access in catalog.explain_applications(&principal, self.admin.now()) {
             let is_admitted = access.admitted_as.is_some();

@@ -54,7 +54,7 @@ impl DiagnosisService {
     /// Fails if the admin may not read accounts, or no single account matches.
     pub async fn person(&self, account: AccountRef<'_>, mail_failure: Option<String>) -> Result<Person> {
         self.admin.require(ReadAccounts)?;
-        let found = self.admin.find_account(account).await?;
+        let found = self.admin.targets().find_account(account).await?;
         let user = &found.user;
         let now = self.admin.now();
 
@@ -72,7 +72,7 @@ impl DiagnosisService {
         Ok(Person {
             account,
             sign_in: self.examine_account(&found, &circumstances).await?,
-            applications: catalog.explain_applications(&self.admin.principal(&found, &catalog)?, now),
+            applications: catalog.explain_applications(&self.admin.targets().principal(&found, &catalog)?, now),
             devices,
             activity,
             token_factors: tokens.map(|token| token.factor.to_string()).collect(),

@@ -83,27 +83,32 @@ impl DiagnosisService {
 
         let mut applications_without_logout = Vec::new();
 
-        let (address, Findings { methods, reasons }, applications) = match self.admin.find_account(account).await {
-            Ok(found) => {
-                let address = address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?;
-                let mut findings = self.examine_account(&found, &circumstances).await?;
-                if let Some(former) = given.filter(|given| given.normalized() != address.normalized())
-                    && self.admin.repository.is_reserved(&former).await?
-                {
-                    findings.reasons.insert(0, Reason::AddressReserved);
+        let (address, Findings { methods, reasons }, applications) =
+            match self.admin.targets().find_account(account).await {
+                Ok(found) => {
+                    let address = address_of(&found.user)?.ok_or(AdminRefusal::NoAccount)?;
+                    let mut findings = self.examine_account(&found, &circumstances).await?;
+                    if let Some(former) = given.filter(|given| given.normalized() != address.normalized())
+                        && self.admin.repository.is_reserved(&former).await?
+                    {
+                        findings.reasons.insert(0, Reason::AddressReserved);
+                    }
+                    let catalog = self.admin.registry.refresh().await?;
+                    applications_without_logout =
+                        self.admin.grants.applications_without_logout(found.id, &found.user).await?;
+                    (
+                        address,
+                        findings,
+                        catalog.verdicts(&self.admin.targets().principal(&found, &catalog)?, self.admin.now()),
+                    )
                 }
-                let catalog = self.admin.registry.refresh().await?;
-                applications_without_logout =
-                    self.admin.grants.applications_without_logout(found.id, &found.user).await?;
-                (address, findings, catalog.verdicts(&self.admin.principal(&found, &catalog)?, self.admin.now()))
-            }
-            Err(AdminError::Refused(AdminRefusal::NoAccount)) => {
-                let address = given.ok_or(AdminRefusal::NoAccount)?;
-                let findings = self.examine_sign_up(&address, &circumstances).await?;
-                (address, findings, Vec::new())
-            }
-            Err(error) => return Err(error),
-        };
+                Err(AdminError::Refused(AdminRefusal::NoAccount)) => {
+                    let address = given.ok_or(AdminRefusal::NoAccount)?;
+                    let findings = self.examine_sign_up(&address, &circumstances).await?;
+                    (address, findings, Vec::new())
+                }
+                Err(error) => return Err(error),
+            };
 
         let address = (&address).into();
         Ok(Diagnosis { address, sign_in_methods: methods, reasons, applications, applications_without_logout })
@@ -372,7 +377,7 @@ impl DiagnosisService {
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
         let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::Invalid(Field::Url))?;
         let catalog = self.admin.registry.refresh().await?;
-        let principal = self.admin.principal(&self.admin.find_account(account).await?, &catalog)?;
+        let principal = self.admin.targets().principal(&self.admin.targets().find_account(account).await?, &catalog)?;
         Ok(catalog.explain_url(&principal, &target, self.admin.now()))
     }
 }

@@ -1,7 +1,6 @@
 //! Read-only admin operations: listing accounts and showing their details.
 
 use futures::stream::{self, BoxStream, StreamExt as _};
-use postern_applications::LinkView;
 use postern_applications::{Catalog, Groups};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
@@ -10,14 +9,12 @@ use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp, User, UserId};
 use postern_core::rules::{SessionTimeouts, level};
 use postern_identity::Device;
-use postern_identity::accounts::records::EmailRecord;
-use postern_identity::accounts::{FoundAccount, address_of, last_seen};
+use postern_identity::accounts::FoundAccount;
 use postern_identity::hardware_tokens::HardwareTokens;
-use postern_identity::people::{AccountFilter, AccountSort, AccountStatus, LifecycleState, PeoplePage, StatusFilter};
+use postern_identity::people::{AccountFilter, AccountSort, StatusFilter};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
-use super::last_email::LastEmail;
 use super::views::{AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, SessionView};
 use crate::admin::Admin;
 use crate::error::{AdminRefusal, Result, read_optional};
@@ -52,7 +49,7 @@ pub struct AccountQuery {
 }
 
 impl AccountQuery {
-    fn parse(&self, groups: &Groups) -> Result<AccountFilter, AdminRefusal> {
+    pub(super) fn parse(&self, groups: &Groups) -> Result<AccountFilter, AdminRefusal> {
         let group = read_optional(self.group.as_ref(), Field::Group, |name| name.parse().ok())?;
         if self.search.as_ref().is_some_and(|text| text.split_whitespace().count() > MAX_SEARCH_WORDS) {
             return Err(AdminRefusal::Invalid(Field::Search));
@@ -88,67 +85,6 @@ impl Admin {
     pub fn inspection(&self) -> InspectionService {
         InspectionService { admin: self.clone() }
     }
-
-    /// Loads the summaries of the accounts with these ids, skipping missing and corrupt accounts.
-    pub async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
-        Ok(self.load_with_summaries(ids).await?.into_iter().map(|(_, summary)| summary).collect())
-    }
-
-    /// Returns each account with its summary, skipping missing and corrupt ones.
-    pub async fn load_with_summaries(
-        &self,
-        ids: &[UserId],
-    ) -> Result<Vec<(FoundAccount, AccountSummary)>, InternalError> {
-        let catalog = self.registry.current().await?;
-        let accounts = self.repository.load_accounts(ids).await?;
-        let last_emails = self.repository.last_emails(&accounts).await?;
-        let mut items = Vec::new();
-        for (found, last_email) in accounts.into_iter().zip(last_emails) {
-            let summary = InternalError::skip_unreadable(self.summarize(&found, last_email, catalog.groups()))?;
-            items.extend(summary.map(|summary| (found, summary)));
-        }
-        Ok(items)
-    }
-
-    /// Returns the ids of up to `limit` matching accounts.
-    pub async fn find_people(&self, query: &AccountQuery, cursor: Option<String>, limit: usize) -> Result<PeoplePage> {
-        let filter = query.parse(self.registry.current().await?.groups())?;
-        Ok(self.people.page(&filter, query.parse_sort()?, self.open_cursor(cursor)?, limit).await?)
-    }
-
-    /// Returns the summary of an account, or `None` if the record belongs to a visitor who has no account.
-    fn summarize(
-        &self,
-        FoundAccount { id, user }: &FoundAccount,
-        last_email: Option<EmailRecord>,
-        groups: &Groups,
-    ) -> Result<Option<AccountSummary>, InternalError> {
-        let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
-        let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
-        let last_seen = last_seen(user, self.backend.time_bounds().latest);
-        let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
-
-        Ok(Some(AccountSummary {
-            id: id.to_string(),
-            user_name: account.user_name.to_string(),
-            state: LifecycleState::of(user),
-            status: AccountStatus::of(user, self.backend.now()),
-            display_name: account.display_name.clone(),
-            address: (&address).into(),
-            created_at: account.created_at.rfc3339(),
-            last_used_at: (!user.is_invited()).then(|| last_used_at.rfc3339()),
-            ends_at: account.ends_at.map(Timestamp::rfc3339),
-            disabled_at: account.disabled_since().map(Timestamp::rfc3339),
-            role: user.role().map(|grant| grant.role),
-            factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
-            sessions: sessions.len(),
-            app_passwords: account.organisation.app_passwords.len(),
-            groups: groups.names(&account.organisation.groups),
-            last_email: last_email.map(|record| LastEmail::new(record, self.backend.now())),
-            directory: LinkView::of(user, groups),
-            has_unsent_invitation: account.has_unsent_invitation(),
-        }))
-    }
 }
 
 impl InspectionService {
@@ -159,8 +95,8 @@ impl InspectionService {
     /// Fails if the admin may not read accounts.
     pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
         self.admin.require(ReadAccounts)?;
-        let page = self.admin.find_people(query, cursor, PAGE_SIZE).await?;
-        let items = self.admin.load_summaries(&page.ids).await?;
+        let page = self.admin.summaries().find_people(query, cursor, PAGE_SIZE).await?;
+        let items = self.admin.summaries().load_summaries(&page.ids).await?;
         Ok(AccountPage { items, next: page.next, total: page.total })
     }
 
@@ -174,9 +110,9 @@ impl InspectionService {
         query: &AccountQuery,
     ) -> Result<BoxStream<'_, Result<Vec<AccountSummary>, InternalError>>> {
         self.admin.require(ReadAccounts)?;
-        let ids = self.admin.find_people(query, None, usize::MAX).await?.ids;
+        let ids = self.admin.summaries().find_people(query, None, usize::MAX).await?.ids;
         let batches = stream::iter(ids).chunks(PAGE_SIZE);
-        Ok(batches.then(move |ids| async move { self.admin.load_summaries(&ids).await }).boxed())
+        Ok(batches.then(move |ids| async move { self.admin.summaries().load_summaries(&ids).await }).boxed())
     }
 
     /// Returns a summary of each account in `ids`. Ids that match no account are skipped.
@@ -187,7 +123,7 @@ impl InspectionService {
     pub async fn account_summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
         self.admin.require(ReadAccounts)?;
         let ids: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
-        Ok(self.admin.load_summaries(&ids).await?)
+        Ok(self.admin.summaries().load_summaries(&ids).await?)
     }
 
     /// Returns the details of an account.
@@ -197,7 +133,7 @@ impl InspectionService {
     /// Fails if the admin may not read accounts, or if no account or more than one matches.
     pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
         self.admin.require(ReadAccounts)?;
-        let found = self.admin.find_account(account).await?;
+        let found = self.admin.targets().find_account(account).await?;
         let (activity, devices) = self.load_activity_and_devices(&found).await?;
         self.account_view(&found, &activity, &devices).await
     }
@@ -223,7 +159,8 @@ impl InspectionService {
         let now = self.admin.now();
         let catalog = self.admin.registry.refresh().await?;
         let last_email = self.admin.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
-        let summary = self.admin.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
+        let summary =
+            self.admin.summaries().summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
         let user = &found.user;
 
         let factors = second_factors(user)
@@ -270,7 +207,7 @@ fn locked_applications(user: &User, catalog: &Catalog) -> Vec<String> {
     user.account.as_ref().map_or_default(|account| catalog.locked_names(&account.organisation.radius_failures))
 }
 
-fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
+pub(super) fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
     let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
     let mut listed: Vec<_> = origins.filter(|origin| timeouts.is_live(origin, now)).collect();
     listed.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));

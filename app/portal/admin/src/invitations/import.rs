@@ -111,7 +111,7 @@ impl InvitationService {
         // One person's groups are created together with their invitation. More groups may not fit into a batch.
         if new_groups.len() > MAX_MEMBERSHIPS {
             report.created_groups =
-                self.admin.create_groups(&new_groups).await?.into_iter().map(String::from).collect();
+                self.admin.new_groups().create_groups(&new_groups).await?.into_iter().map(String::from).collect();
         }
 
         let invitees: Vec<_> = trials.into_iter().map(|(invitee, _)| invitee).collect();

@@ -130,8 +130,8 @@ impl InvitationService {
                 let catalog = self.admin.registry.current().await?;
                 let invitation = PendingInvitation { resent_by, ..invitation };
                 let sent = self.send_invitation(tx, &mut edit, invitation, catalog.groups()).await?;
-                self.admin.save(tx, edit).await?;
-                self.admin.count_email_to(tx, address).await?;
+                self.admin.changes().save(tx, edit).await?;
+                self.admin.changes().count_email_to(tx, address).await?;
                 Ok(sent)
             })
             .await
@@ -158,6 +158,7 @@ impl InvitationService {
 
                 revoke_invitation(&self.admin.backend, tx, &mut edit).await?;
                 self.admin
+                    .changes()
                     .save_change(tx, edit, self.admin.event(Action::InvitationRevoked).address(address).into())
                     .await?;
                 Ok(())
@@ -176,7 +177,7 @@ impl InvitationService {
         let page = self
             .admin
             .people
-            .page(&filter, AccountOrder::Address.into(), self.admin.open_cursor(cursor)?, PAGE_SIZE)
+            .page(&filter, AccountOrder::Address.into(), self.admin.summaries().open_cursor(cursor)?, PAGE_SIZE)
             .await?;
         let accounts = self.admin.repository.load_accounts(&page.ids).await?;
         let catalog = self.admin.registry.refresh().await?;
@@ -210,9 +211,9 @@ impl InvitationService {
                 let mut sent = Vec::new();
                 for invitee in invitees {
                     let (edit, planned) = self.edit_for(tx, &mut shared, invitee, &BTreeSet::new()).await?;
-                    self.admin.save(tx, edit).await?;
+                    self.admin.changes().save(tx, edit).await?;
                     sent.push(planned);
-                    self.admin.count_email_to(tx, &invitee.address).await?;
+                    self.admin.changes().count_email_to(tx, &invitee.address).await?;
                 }
                 Ok(sent)
             })
@@ -230,7 +231,7 @@ impl InvitationService {
         invitees: &[Invitee],
     ) -> Result<SharedParts> {
         let issuer = self.admin.issue(tx).await?;
-        let groups = self.admin.stage_groups(tx, &[]).await?;
+        let groups = self.admin.new_groups().stage_groups(tx, &[]).await?;
 
         let lookup = &self.admin.backend.lookup;
         let mut addresses = Vec::new();
@@ -282,7 +283,7 @@ impl InvitationService {
             None => self.create_invited(tx, invitee, taken).await?,
         };
 
-        self.admin.stage_next_groups(tx, groups, &invitee.groups)?;
+        self.admin.new_groups().stage_next_groups(tx, groups, &invitee.groups)?;
         let account = account_mut(&mut edit.user)?;
         account.organisation.groups.retain(|id| groups.all.name(*id).is_some());
 
@@ -504,7 +505,7 @@ impl InvitationService {
     ///
     /// As [`Self::invite`], or if the account is not found.
     pub async fn invite_again(&self, account: AccountRef<'_>) -> Result<Invitation> {
-        let mut user = self.admin.find_for(AccountAction::InviteAgain, account).await?.user;
+        let mut user = self.admin.targets().find_for(AccountAction::InviteAgain, account).await?.user;
         let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
         self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
     }

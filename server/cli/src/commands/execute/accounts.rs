@@ -48,7 +48,7 @@ pub async fn accounts(
 
 async fn apply(admin: &Admin, account: &str, operation: &AccountOperation) -> Result<Output> {
     let action = operation.action;
-    let change = Box::pin(admin.apply(&account, operation));
+    let change = Box::pin(admin.actions().apply(&account, operation));
     if let Some(ending) = Ending::of(action) {
         return report_departure(&Departures::new(admin), account, ending, change).await;
     }
