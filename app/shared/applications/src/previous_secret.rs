@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
+use postern_core::model::Timestamp;
 
 use crate::application::{Application, Connection};
 use crate::openid::SecretHash;
@@ -32,10 +33,11 @@ impl<G> Application<G> {
         }
     }
 
-    /// Returns whether `secret` has replaced another secret, and has not been used before.
-    fn has_unused_secret(&self, secret: &[u8]) -> bool {
+    /// Returns whether `secret` has replaced a secret that would still work after `end`. That is so until the first use
+    /// of `secret`, and also if the clock was ahead at that time.
+    fn has_secret_that_outlasts(&self, secret: &[u8], end: Timestamp) -> bool {
         self.has_previous_secret()
-            && self.previous_secret_ends_at.is_none()
+            && self.previous_secret_ends_at.is_none_or(|stored| stored > end)
             && (self.openid().is_some_and(|it| it.secret == Some(SecretHash::of(secret)))
                 || self.radius().is_some_and(|it| it.secret.expose().as_bytes() == secret))
     }
@@ -45,19 +47,20 @@ impl Registry {
     /// Notes that the application `id` has authenticated with `secret`. The first use of a new secret sets the end of
     /// the previous one. If that cannot be stored, the request still succeeds, and the next request tries again.
     pub async fn note_secret_use(&self, id: &str, secret: &[u8]) {
-        if self.last_known().find(id).is_some_and(|application| application.has_unused_secret(secret)) {
-            best_effort("end of previous secret", Box::pin(self.schedule_end(id, secret)).await);
+        let end = self.backend.time_bounds().latest + OVERLAP;
+        if self.last_known().find(id).is_some_and(|application| application.has_secret_that_outlasts(secret, end)) {
+            best_effort("end of previous secret", Box::pin(self.schedule_end(id, secret, end)).await);
         }
     }
 
-    async fn schedule_end(&self, id: &str, secret: &[u8]) -> Result<(), InternalError> {
+    async fn schedule_end(&self, id: &str, secret: &[u8], end: Timestamp) -> Result<(), InternalError> {
         let mut tx = self.backend.begin();
         let catalog = self.read(&mut tx).await?;
-        let found = catalog.stored.applications.iter().find(|it| it.id == id && it.has_unused_secret(secret));
+        let found =
+            catalog.stored.applications.iter().find(|it| it.id == id && it.has_secret_that_outlasts(secret, end));
         let Some(application) = found else { return Ok(()) };
 
-        let previous_secret_ends_at = Some(tx.time_bounds().latest + OVERLAP);
-        self.put_application(&mut tx, &Application { previous_secret_ends_at, ..application.clone() })?;
+        self.put_application(&mut tx, &Application { previous_secret_ends_at: Some(end), ..application.clone() })?;
         tx.commit().await?.ignore_conflict();
         Ok(())
     }

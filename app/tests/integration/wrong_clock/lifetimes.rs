@@ -1,10 +1,11 @@
 //! OpenID Connect grants survive a period in which the clock is wrong, and whatever is issued in that period does not
 //! last longer than its normal lifetime.
 
+use postern_applications::ApplicationFields;
 use postern_sso::oidc::TokenResponse;
 
 use crate::harness::accounts::{DECADE, HOUR, MINUTE, email_account, ticket, with_totp};
-use crate::harness::oidc::{Client, deliver_logouts, handle_in, has_access, register};
+use crate::harness::oidc::{Client, REDIRECT_URI, deliver_logouts, handle_in, has_access, register};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 const WIKI: Client = Client { id: "wiki", level: 1, who: None };
@@ -100,6 +101,28 @@ async fn report_link_from_a_clock_that_was_ahead_does_not_work() {
 
     app.clock.set(right);
     assert!(!works(&ticket).await);
+}
+
+#[tokio::test]
+async fn previous_secret_ends_on_time_although_the_new_one_was_first_used_years_ahead() {
+    let app = portal().await;
+    let applications = app.portal.organisation.management.applications();
+    let redirect_uris = Some(vec![REDIRECT_URI.to_owned()]);
+    let fields = ApplicationFields { name: Some("Forge".to_owned()), redirect_uris, ..Default::default() };
+    let id = applications.register(&fields).await.done().id;
+    let secret = applications.replace_secret(&id).await.done().client_secret.expect("a secret");
+    let registry = &app.portal.applications;
+    let use_secret = async || {
+        let has_previous = registry.refresh().await.expect("a store").find(&id).expect("Forge").has_previous_secret();
+        registry.note_secret_use(&id, secret.expose().as_bytes()).await;
+        has_previous
+    };
+
+    app.with_wrong_clock(app.now() + DECADE, Box::pin(use_secret())).await;
+    assert!(use_secret().await);
+    app.advance(HOUR * 24 * 7);
+
+    assert!(!use_secret().await);
 }
 
 mod slow {
