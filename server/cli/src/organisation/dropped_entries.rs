@@ -10,7 +10,6 @@ use postern_management::ApplicationService;
 use super::apps::format_path_rule;
 use super::apps_text::with_addresses;
 use crate::reply::CommandError;
-use crate::text::lines;
 
 /// Refuses a change that drops an entry of a list, and suggests the command that keeps the entry. Otherwise returns the
 /// version of the settings that was checked, or `None` if `fields` has no list.
@@ -31,6 +30,7 @@ pub(super) async fn check(
     let [old_lists, new_lists] = [&saved, &changed].map(|application| lists(&with_addresses(application)));
 
     let mut dropped = Vec::new();
+    let mut adds_entry = false;
     let mut kept = Vec::from_iter(is_dry_run.then(|| "--dry-run".to_owned()));
     for ((option, old), (_, new), is_given) in izip!(old_lists, new_lists, given) {
         if !is_given {
@@ -39,19 +39,23 @@ pub(super) async fn check(
         let (old, new) = (old.unwrap_or_default(), new.unwrap_or_default());
         let argument = |entry: &String| format!("{option} {}", shell::quote(entry));
         dropped.extend(old.iter().filter(|entry| !new.contains(entry)).map(argument));
+        adds_entry |= new.iter().any(|entry| !old.contains(entry));
         kept.extend(merge(old, new).iter().map(argument));
     }
     if dropped.is_empty() {
         return Ok(Some(saved.settings.version()));
     }
 
-    let message = lines([
-        "nothing was changed, because the command would remove these entries:",
-        &format!("  {}", dropped.join(" ")),
-        "To remove or change them, add --replace. To keep them, run this command, plus any other options you gave:",
-        &format!("  postern apps update {} {}", shell::quote(&saved.name), kept.join(" ")),
-    ]);
-    Err(CommandError::Refused { code: "drops-entries", message: message.trim_end().to_owned() })
+    let mut advice = "To remove or change them, add --replace.".to_owned();
+    // Somebody who replaces `everyone` wants to restrict access, which keeping that entry would not do.
+    if adds_entry && !dropped.iter().any(|argument| argument == "--who everyone") {
+        let command = format!("postern apps update {} {}", shell::quote(&saved.name), kept.join(" "));
+        advice = format!("{advice} To keep them, run this command, plus any other options you gave:\n  {command}");
+    }
+    let dropped = dropped.join(" ");
+    let message =
+        format!("nothing was changed, because the command would remove these entries:\n  {dropped}\n{advice}");
+    Err(CommandError::Refused { code: "drops-entries", message })
 }
 
 /// Returns each list of the settings, with the option that sets it.

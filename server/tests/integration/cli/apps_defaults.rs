@@ -73,7 +73,6 @@ async fn no_list_loses_an_entry_without_replace() {
         ("Forge --redirect-uri https://a.example/", "--redirect-uri https://forge", ".org/, https://a.example/"),
         ("Forge --post-logout-redirect-uri https://a.example/", "/bye", "/bye, https://a.example/"),
         ("Forge --scope offline_access", "--scope profile", "always granted profile, email, groups, offline_access"),
-        ("Forge --allowed-scope email", "--allowed-scope profile", "allowed scopes openid, profile, email, groups"),
     ] {
         let refusal = expect(&postern, &format!("apps update {change}"), 1, &[dropped]);
         expect(&postern, suggestion(&refusal), 0, &[kept, "Saved."]);
@@ -118,4 +117,16 @@ async fn scope_is_added_to_those_of_the_recipe() {
     let add = "apps add Mail --who everyone --recipe dovecot --url mail.example.org --scope offline_access";
     expect(&postern, add, 0, &[]);
     expect(&postern, "apps show Mail", 0, &["always granted profile, email, offline_access"]);
+}
+
+#[tokio::test]
+async fn no_command_is_suggested_that_would_change_nothing() {
+    let postern = portal().await;
+    expect(&postern, "apps add Wiki --host wiki.example.org --who everyone --path '/a level=3'", 0, &[]);
+    expect(&postern, FORGE, 0, &[]);
+
+    for change in ["Wiki --who ada@example.org", "Wiki --path ''", "Forge --allowed-scope email"] {
+        let refusal = expect(&postern, &format!("apps update {change}"), 1, &["add --replace."]);
+        assert!(!refusal.contains("To keep them"), "{refusal}");
+    }
 }
