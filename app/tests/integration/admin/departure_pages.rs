@@ -103,5 +103,5 @@ async fn inviting_again_first_shows_the_groups_that_a_leaver_chose() {
 
     assert!(open(&root, "/admin/people/person?id=sam").await.contains("action=invite-again"));
     let page = ask(&root, "sam", "invite-again").await;
-    assert!(page.contains("the user name sam.") && page.contains("should have it: finance."), "{page}");
+    assert!(page.contains("the user name sam.") && page.contains("in these groups: finance."), "{page}");
 }

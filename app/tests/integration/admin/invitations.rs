@@ -241,7 +241,7 @@ async fn directory_export_invites_active_people_and_lists_what_it_leaves_out() {
 
         let expected = [
             "Invited: 1. Inactive or without an address: 1.",
-            "People were added to these groups: staff (1)",
+            "The invited people are in these groups: staff (1)",
             "New groups, which were created: staff",
             &format!("Ignored columns: {ignored}"),
             "bruno@example.org: Skipped, because the file marks the person as suspended or disabled.",

@@ -393,3 +393,18 @@ async fn deleting_a_mistaken_invitation_leaves_the_api_keys_of_its_address_alone
 
     assert!(mfa_api.authenticate(Network::LOCAL, key.as_str(), secret.to_text().expose()).await.is_ok());
 }
+
+#[tokio::test]
+async fn revoking_takes_back_the_groups_that_a_withdrawn_invitation_has_kept() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.organisation.management;
+    administrator(&app).await.invitations().invite(staff(GRACE)).await.done();
+    admin.roles().revoke_role(&ROGUE).await.done();
+    let address = GRACE.parse().expect("an address");
+    assert_eq!(admin.invitations().resend(&address).await.refusal(), AdminRefusal::NoInvitation);
+
+    admin.invitations().revoke(&address).await.done();
+
+    assert_eq!(admin.invitations().revoke(&address).await.refusal(), AdminRefusal::NoInvitation);
+    assert!(admin.invitations().invite_again(&GRACE).await.done().groups.is_empty());
+}

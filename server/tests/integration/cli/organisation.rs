@@ -36,7 +36,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     expect(
         &format!("accounts invite --file {good} --group staff"),
         0,
-        "\nPeople were added to these groups: staff (1)\n",
+        "\nThe invited people are in these groups: staff (1)\n",
     );
     let ansi = file("ansi.csv", "");
     std::fs::write(&ansi, b"email;name\njuergen@example.org;J\xfcrgen").expect("a file");

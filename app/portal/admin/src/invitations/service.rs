@@ -123,6 +123,9 @@ impl InvitationService {
             .transact(async |tx| {
                 let resent_by = self.admin.issue(tx).await?;
                 let (mut edit, invitation) = self.edit_invitation(tx, address).await?;
+                if invitation.is_revoked {
+                    return Err(AdminRefusal::NoInvitation.into());
+                }
                 if !invitation.is_from_administrator {
                     self.check_may_invite(address)?;
                 }
@@ -137,7 +140,8 @@ impl InvitationService {
             .await
     }
 
-    /// Revokes an invitation. The account stays, without its groups, and cannot sign in until it is invited again.
+    /// Revokes an invitation. The account stays, without its groups, and cannot sign in until it is invited again. This
+    /// also takes back the groups of an invitation that has ended with its sender's access.
     ///
     /// # Errors
     ///
@@ -420,7 +424,7 @@ impl InvitationService {
     }
 
     /// Like [`Self::edit_invited`], but also returns the account's invitation. Fails if there is no invitation, or if
-    /// it was revoked.
+    /// it was revoked and has left nothing to take back.
     async fn edit_invitation(
         &self,
         tx: &mut Transaction<'_>,
@@ -430,7 +434,9 @@ impl InvitationService {
             Err(AdminError::Refused(AdminRefusal::Shared(Refusal::AddressTaken))) => None,
             edit => edit?,
         };
-        let invitation = edit.as_ref().and_then(|edit| edit.user.invitation().copied()).filter(|it| !it.is_revoked);
+        let invitation = edit.as_ref().and_then(|UserEdit { user, .. }| {
+            user.invitation().copied().filter(|it| !it.is_revoked || has_administrators_grants(user))
+        });
         Ok(edit.zip(invitation).ok_or(AdminRefusal::NoInvitation)?)
     }
 

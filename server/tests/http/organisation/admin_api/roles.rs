@@ -238,7 +238,7 @@ async fn upload_and_api_refuse_a_file_that_is_not_utf_8_and_list_what_an_import_
     assert_eq!(
         summary[..3],
         [
-            "People were added to these groups: staff (1)",
+            "The invited people are in these groups: staff (1)",
             "New groups, which were created: staff",
             "Ignored columns: office"
         ]
