@@ -9,7 +9,7 @@ use postern_admin::AccountQuery;
 use postern_admin::{Admin, AdminError, Ending};
 use postern_applications::{ApplicationFields, RecipeChoice, SharedCode};
 use postern_core::metrics::best_effort;
-use postern_core::model::{GroupName, Secret};
+use postern_core::model::{GroupName, Role, Secret};
 use postern_management::Result;
 use postern_management::recipes::Recipe;
 use postern_management::{
@@ -103,7 +103,14 @@ async fn accounts(admin: &Management, command: AccountsCommand) -> Result<Output
             Output::new(&groups, groups_text)
         }
         AccountsCommand::Role(RoleCommand::Grant { account, role, key }) => {
-            done(admin.roles().grant_role(&account.name, role, key.as_deref()).await?)
+            let old = admin.inspection().account(&account.name).await?.role;
+            let roles = admin.roles();
+            let grant = Box::pin(roles.grant_role(&account.name, role, key.as_deref()));
+            if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
+                report_departure(&admin.departures(), &account.name, Ending::FormerRole, grant).await?
+            } else {
+                done(grant.await?)
+            }
         }
         AccountsCommand::Role(RoleCommand::Revoke(account)) => {
             let roles = admin.roles();

@@ -64,6 +64,8 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     expect("accounts disable ada", 0, "Done.");
     expect("accounts list --status disabled", 0, ADA);
     expect("accounts enable ada", 0, "Done.");
+    expect("accounts role grant ada help-desk", 0, "Done.");
+    expect("accounts role grant ada auditor", 0, "Any recovery links that they issued stop working.");
     expect("accounts role grant ada administrator", 0, "Done.");
     expect("accounts role revoke ada", 0, "Done.");
 

@@ -18,7 +18,7 @@ pub fn routes() -> Router<Console> {
 
 async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let mut context = PersonContext::load_with_permission(&admin, frame, ManageRoles).await?;
-    context.load_departure(&admin, Ending::Role).await?;
+    context.load_departure(&admin, Ending::FormerRole).await?;
     Ok(view(&context).into_reply())
 }
 

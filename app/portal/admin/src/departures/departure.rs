@@ -17,6 +17,8 @@ pub enum Ending {
     /// Their own invitation is revoked.
     Invitation,
     Role,
+    /// They get another role, which is not that of an administrator.
+    FormerRole,
     AllAdminTokens,
     AdminToken(AdminTokenId),
 }
@@ -28,7 +30,9 @@ impl Ending {
             AccountAction::Disable | AccountAction::Delete => Some(Self::Account),
             AccountAction::RevokeInvitation => Some(Self::Invitation),
             AccountAction::RevokeRole => Some(Self::Role),
-            AccountAction::EndSessions | AccountAction::ResetFactors => Some(Self::AllAdminTokens),
+            AccountAction::EndSessions | AccountAction::ResetFactors | AccountAction::SetAddress => {
+                Some(Self::AllAdminTokens)
+            }
             _ => None,
         }
     }
@@ -36,7 +40,7 @@ impl Ending {
     /// Returns whether this withdraws an invitation of `issuer`, whose record is `user`.
     pub(super) fn withdraws(self, user: &User, issuer: Issuer) -> bool {
         match self {
-            Self::Account | Self::Role => true,
+            Self::Account | Self::Role | Self::FormerRole => true,
             Self::Invitation => false,
             Self::AllAdminTokens => user.admin_tokens().iter().any(|token| issuer.token == Some(token.id)),
             Self::AdminToken(id) => issuer.token == Some(id),

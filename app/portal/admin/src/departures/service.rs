@@ -72,7 +72,7 @@ impl Departures {
                     let given = organisation.groups.iter().filter(|id| !organisation.has_group_from_directory(**id));
                     departure.groups.extend(given.filter_map(|id| catalog.groups().name(*id)).map(ToString::to_string));
                 }
-                Ending::Role | Ending::AllAdminTokens | Ending::AdminToken(_) => {}
+                Ending::Role | Ending::FormerRole | Ending::AllAdminTokens | Ending::AdminToken(_) => {}
             }
         }
 

@@ -118,7 +118,11 @@ pub async fn invitations(admin: &Admin, command: InvitationsCommand) -> Result<O
         InvitationsCommand::Resend(invited) => {
             invitation_output(admin, &invited.address, &service.resend(&invited.address).await?).await?
         }
-        InvitationsCommand::Revoke(invited) => service.revoke(&invited.address).await.map(|()| Output::done())?,
+        InvitationsCommand::Revoke(invited) => {
+            let revocation = Box::pin(service.revoke(&invited.address));
+            report_departure(&Departures::new(admin), &invited.address.to_string(), Ending::Invitation, revocation)
+                .await?
+        }
     })
 }
 
