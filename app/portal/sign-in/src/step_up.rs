@@ -111,7 +111,7 @@ async fn load_challenge(
         && (wanted.as_deref() == Some(email_code::KIND.as_str()) || !state.enrolled().any(assurance::verifies_user))
     {
         choices.splice(at..at, sign_in.step_up_choices(&visitor.context, state, true).await?);
-        let is_shown = wanted.is_none_or(|kind| kind == email_code::KIND.as_str());
+        let is_shown = wanted.is_none_or(|kind| [email_code::KIND.as_str(), passkey::KIND.as_str()].contains(&&*kind));
         explanation = is_shown.then(|| view! { <p class="panel">{t!("step-up-needs-pin")}</p> });
     }
 

@@ -132,6 +132,7 @@ mail-code = Geben Sie diesen Code ein:
 mail-code-confirm-address = E-Mail-Adresse bestätigen
 mail-code-sign-in = Anmelden
 mail-code-step-up = Änderung an Ihrem Konto bestätigen
+    .unexpected = Vielleicht benutzt jemand einen Browser, in dem Sie angemeldet sind. Melden Sie sich selbst an und melden Sie alle anderen Geräte ab.
 mail-code-change-address = E-Mail-Adresse ändern
 mail-code-api-keys = MFA-API-Schlüssel verwalten
 mail-code-disable-api-key = MFA-API-Schlüssel deaktivieren

@@ -136,6 +136,7 @@ mail-code = Enter this code:
 mail-code-confirm-address = Confirm your email address
 mail-code-sign-in = Sign in
 mail-code-step-up = Confirm a change to your account
+    .unexpected = Someone may be using a browser in which you are signed in. Sign in yourself, and sign out all other devices.
 mail-code-change-address = Change your email address
 mail-code-api-keys = Manage your MFA API keys
 mail-code-disable-api-key = Disable an MFA API key

@@ -140,6 +140,7 @@ mail-code = Saisissez ce code :
 mail-code-confirm-address = Confirmer votre adresse e-mail
 mail-code-sign-in = Se connecter
 mail-code-step-up = Confirmer une modification de votre compte
+    .unexpected = Quelqu’un utilise peut-être un navigateur où votre session est ouverte. Connectez-vous, puis déconnectez tous les autres appareils.
 mail-code-change-address = Modifier votre adresse e-mail
 mail-code-api-keys = Gérer vos clés d’API MFA
 mail-code-disable-api-key = Désactiver une clé d’API MFA

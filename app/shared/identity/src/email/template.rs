@@ -56,7 +56,11 @@ impl CodeForm {
 /// It has no link, because a link often opens in another browser, where the code does not work.
 pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Email {
     let validity = t!("mail-code", "validity", duration = minutes(envelope.ttl));
-    code_content(from.portal, form.heading(), code, validity).render(from, envelope)
+    let mut content = code_content(from.portal, form.heading(), code, validity);
+    if form == CodeForm::StepUp {
+        content.if_unexpected = Some(Advice::new(t!("mail-code-step-up", "unexpected")));
+    }
+    content.render(from, envelope)
 }
 
 /// Renders the email with a service's code. The service's name replaces the portal's branding. The words suit any
