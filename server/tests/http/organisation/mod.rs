@@ -2,6 +2,7 @@
 
 pub mod admin_api;
 pub mod console;
+mod departures;
 mod large_files;
 pub mod sample_company;
 mod shared_accounts;
