@@ -334,7 +334,7 @@ mod slow {
         enter(&mut browser, EMPLOYEE).await;
 
         for (page, form) in tabs {
-            assert_eq!(browser.post(&page, &form, &[]).await.attributes("main form", "action"), [LEAVE], "{form}");
+            assert_eq!(browser.submit(&page, &form, &[]).await.attributes("main form", "action"), [LEAVE], "{form}");
         }
     }
 

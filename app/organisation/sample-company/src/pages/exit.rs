@@ -28,6 +28,10 @@ pub async fn ask_to_leave(
     if let Some((context, _)) = session
         && is_employee(&company, &context).await?
     {
+        // The employee's session is a remembered one, so a form would get a step-up instead of the page.
+        if !request.method().is_safe() {
+            return Ok(Reply::redirect(Page::EMAIL_CODE).into_response());
+        }
         let _: SignedIn = extract().await?;
         return Ok(Reply::page(t!("walkthrough-title"), &[], view()).into_response());
     }
