@@ -29,6 +29,11 @@ impl Management {
 }
 
 impl RoleService {
+    /// Returns whether `role` has permissions that `other` lacks.
+    pub fn grants_more(role: Role, other: Role) -> bool {
+        ![role, Role::Administrator].contains(&other)
+    }
+
     /// Gives an account a role, replacing any role that it had. The role can be used only once the account has a
     /// console passkey. Pass the passkey's `approval_code` to approve it now, or call
     /// [`postern_admin::AccountService::approve_passkey`] later.
@@ -55,12 +60,12 @@ impl RoleService {
                 account.recovery_link = None;
 
                 let old = account.organisation.role.as_ref().map(|grant| grant.role);
-                if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
+                if old.is_some_and(|old| Self::grants_more(old, role)) {
                     account.changes.withdraw_all(tx.now);
                 }
                 // If the new role has permissions that the old one lacked, start afresh: the console passkey must be
                 // approved again, and the admin tokens are revoked.
-                if old.is_some_and(|old| ![role, Role::Administrator].contains(&old)) {
+                if old.is_some_and(|old| Self::grants_more(role, old)) {
                     account.revoke_admin_tokens();
                     account.organisation.role = None;
                 }

@@ -9,12 +9,12 @@ use postern_admin::AccountQuery;
 use postern_admin::{Admin, AdminError, Ending};
 use postern_applications::{ApplicationFields, RecipeChoice, SharedCode};
 use postern_core::metrics::best_effort;
-use postern_core::model::{GroupName, Role, Secret};
+use postern_core::model::{GroupName, Secret};
 use postern_management::Result;
 use postern_management::recipes::Recipe;
 use postern_management::{
     ApplicationAdmins, ApplicationCredentials, GroupFields, HardwareTokenView, Management, ManagementError,
-    ManagementRefusal, ReviewFormat,
+    ManagementRefusal, ReviewFormat, RoleService,
 };
 use postern_setup::{IssuedSetupLink, Setup};
 use postern_web::api::ToProblem as _;
@@ -106,7 +106,7 @@ async fn accounts(admin: &Management, command: AccountsCommand) -> Result<Output
             let old = admin.inspection().account(&account.name).await?.role;
             let roles = admin.roles();
             let grant = Box::pin(roles.grant_role(&account.name, role, key.as_deref()));
-            if old.is_some_and(|old| ![old, Role::Administrator].contains(&role)) {
+            if old.is_some_and(|old| RoleService::grants_more(old, role)) {
                 report_departure(&admin.departures(), &account.name, Ending::FormerRole, grant).await?
             } else {
                 done(grant.await?)
