@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Result, bail};
 use axum::Router;
 use axum::middleware::map_response;
 use axum::response::Response;
@@ -14,19 +14,19 @@ use postern_admin::checks::CheckReport;
 use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
 use postern_admin::{AdminAuthenticator, LogFilters, StatusCredentials};
 use postern_app::Services;
-use postern_backup::{OpenError, StoreState, Timekeeper};
+use postern_backup::{Purpose, Timekeeper};
 use postern_backup_files::{BackupDirectory, BackupHealth, BackupSchedule, BackupSource};
 use postern_checks::{Checker, Serving};
 use postern_cli::CommandServices;
-use postern_config::{AdminCredentials, CertificateSource, Config, HAS_ORGANISATION, Mail};
+use postern_config::{AdminCredentials, CertificateSource, Config, Mail};
 use postern_core::metrics::best_effort;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus};
 use postern_core::seal::MasterBytes;
 use postern_edge::headers;
 use postern_edge::health::{Health, StoreHealth};
+use postern_identity::Adapters;
 use postern_identity::email::HeldEmails;
-use postern_identity::{Adapters, Settings};
 use postern_listener::acme::{self, AcmeClient};
 use postern_listener::{
     CertificateResolver, Certificates, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind,
@@ -106,7 +106,7 @@ impl App {
         let (mut store, is_upgraded) = Box::pin(postern_cli::open_at_start(config, platform.clock.now())).await?;
         // A demo or a portal on localhost runs on any Redis. `postern doctor` still gives its advice everywhere.
         if config.is_deployment() {
-            store.require_durability().await?;
+            store.require_persistence();
             store.log_risks().await;
         }
         if config.metrics_address.is_some() {
@@ -115,13 +115,14 @@ impl App {
         }
 
         let due_lanes = Arc::new(DueLanes::default());
-        let keys = load_or_generate_keys(config, &store, &platform).await?;
+        // Without a master key, the inspection has admitted only an empty store, for which this generates one.
+        let keys = config.master_keys(&*platform.entropy)?;
         // A portal that is closed because of a loss may start, since it admits nobody.
         if !store.has_lost_access_change().await? {
             postern_cli::check_not_behind(config, &*store.store(), &keys).await?;
         }
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
-        services.maintenance.claim_store().await?;
+        services.maintenance.claim_store(Purpose::Serve).await?;
         services.maintenance.record_settings().await;
         if is_upgraded {
             best_effort("rebuild", services.maintenance.rebuild_if_needed().await);
@@ -387,22 +388,6 @@ async fn set_up_tls(
     TlsAcceptor::new(resolver, Some(client)).map(Some)
 }
 
-/// Loads the master keys. A new key is generated only if the store is uninitialised.
-async fn load_or_generate_keys(config: &Config, store: &OpenStore, platform: &Platform) -> Result<Vec<MasterBytes>> {
-    let keys = config.existing_master_keys()?;
-    if !keys.is_empty() {
-        return Ok(keys);
-    }
-    if config.is_demo() {
-        postern_backup::check_not_portal(&*store.store(), platform.clock.now()).await?;
-    }
-    match postern_backup::check(&*store.store(), &[], None, HAS_ORGANISATION, platform.clock.now()).await {
-        Ok(_) => Ok(config.master_keys(&*platform.entropy)?),
-        Err(OpenError::NoMasterKey) => Err(config.missing_master_key_error().into()),
-        Err(error) => Err(error.into()),
-    }
-}
-
 async fn open_services(
     config: &Config,
     store: &OpenStore,
@@ -421,20 +406,10 @@ async fn open_services(
         blocking_pool: Arc::new(Workers::per_core()?),
         on_email_queued: Arc::new(move |lane| due_lanes.add(lane)),
     };
-    let expected_store = postern_store::read_marker(&config.data_dir)?;
-    let settings = Settings { expected_store, ..config.portal_settings() };
-
-    match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
-        Ok(services) => {
-            organisation::configure(config, &services);
-            Ok(Arc::new(services))
-        }
-        Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {
-            let marker = postern_store::marker_path(&config.data_dir);
-            Err(anyhow!("{error}. To start with an empty store, remove {}", marker.display()))
-        }
-        Err(error) => Err(error.into()),
-    }
+    let methods = factor_modules(config, platform).methods();
+    let services = Services::open(adapters, keys, config.portal_settings(), methods).await?;
+    organisation::configure(config, &services);
+    Ok(Arc::new(services))
 }
 
 /// Opens the services for a CLI command. Queued emails are left for the server to send.
@@ -445,12 +420,6 @@ async fn open_services(
 pub async fn open_for_command(config: &Config) -> Result<(Arc<Services>, OpenStore)> {
     let keys = config.required_master_keys()?;
     let store = config.store().open().await?;
-    let now = SystemClock.now();
-    if let StoreState::Empty = postern_backup::check(&*store.store(), &keys, None, HAS_ORGANISATION, now).await? {
-        bail!("the store is empty; start the server first");
-    }
-    postern_cli::close_if_behind(config, &store, &keys).await?;
-
     let services = open_services_on_store(config, &store, &keys).await?;
     // Complete an upgrade or a restore that was interrupted. A failure is only logged, so that it cannot prevent a
     // backup.
@@ -464,8 +433,9 @@ pub(crate) async fn open_services_on_store(
     store: &OpenStore,
     keys: &[MasterBytes],
 ) -> Result<Arc<Services>> {
-    if config.store().is_shared() {
-        postern_cli::check_newest_key_is_loaded(&*store.store(), keys, SystemClock.now()).await?;
+    postern_cli::inspect(config, store, Purpose::Command).await?;
+    if store.is_shared() {
+        postern_cli::close_if_behind(config, store, keys).await?;
     } else {
         postern_cli::check_not_behind(config, &*store.store(), keys).await?;
     }
@@ -473,14 +443,7 @@ pub(crate) async fn open_services_on_store(
     // Load the settled time, which protects old data from a wrong clock. A command uses that time, but only a server
     // advances it.
     Timekeeper::load(services.backend.clone(), &services.audit).await;
-
-    // Record in the store whether it belongs to a demo or a real portal. Commands do this too, because a command can
-    // add real accounts to a store before the server has ever used it.
-    if config.is_demo() {
-        services.maintenance.claim_for_build().await?;
-    } else {
-        services.maintenance.claim_store().await?;
-    }
+    services.maintenance.claim_store(Purpose::Command).await?;
     Ok(services)
 }
 

@@ -43,7 +43,7 @@ pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
 /// any of the tests fails.
 async fn probe(config: &Config) -> Result<()> {
     let mut results = vec![
-        ("store", while_waiting(probe_store(config)).await),
+        ("store", while_waiting(probe_store(config)).await.map(|(_, summary)| summary)),
         ("mail", while_waiting(probe_mail(config)).await),
         ("listeners", probe_listeners(config).await),
     ];

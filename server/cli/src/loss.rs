@@ -4,19 +4,19 @@
 use std::sync::Arc;
 
 use anyhow::{Result, bail};
-use postern_backup::{BackupSealer, OpenError, StoreState};
+use postern_backup::{BackupSealer, OpenError, Purpose};
 use postern_backup_files::{DataLoss, find_later_changes};
-use postern_config::{Config, HAS_ORGANISATION};
+use postern_config::Config;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::{OpenStore, has_instances};
 
 use crate::commands::{self, Connection, Request};
+use crate::inspection::inspect;
 use crate::launch;
 use crate::output::outln;
 use crate::portal::Portal;
-use crate::start_conditions::check_newest_key_is_loaded;
 
 /// Checks that the backup and journal files contain no changes that the store lacks. Call this before anything writes
 /// to the store, because after a write the store and those files have diverged.
@@ -61,18 +61,10 @@ pub(crate) async fn accept(portal: &dyn Portal, config: &Config) -> Result<()> {
     if is_recorded {
         let open_store = config.store().open_for_upgrade().await?;
         let store = &*postern_migrations::readable(&open_store).await?;
-        let keys = config.existing_master_keys()?;
         let now = SystemClock.now();
-        let needs_upgrade = match postern_backup::check(store, &keys, None, HAS_ORGANISATION, now).await {
-            Ok(StoreState::Empty) => bail!("the store is empty: restore a backup, or start the portal"),
-            Ok(StoreState::Initialized { .. }) => false,
-            Err(OpenError::NeedsUpgrade) => true,
-            Err(error) => bail!(error),
-        };
-
-        if open_store.is_shared() && !needs_upgrade {
-            check_newest_key_is_loaded(store, &keys, now).await?;
-        }
+        let needs_upgrade = inspect(config, &open_store, Purpose::Command).await.map(|_| false).or_else(|error| {
+            if matches!(error.downcast_ref(), Some(OpenError::NeedsUpgrade)) { Ok(true) } else { Err(error) }
+        })?;
         // Record the acceptance directly, because the request below and `postern upgrade` would both find that the
         // store is behind its backups.
         postern_backup::accept_loss(store, &SystemEntropy, now).await?;

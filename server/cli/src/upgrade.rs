@@ -5,21 +5,20 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use postern_backup::{
-    BackupSealer, OpenError, STORE_VERSION, check_build, check_layout, check_not_demo, check_not_portal,
-};
+use postern_backup::{BackupSealer, OpenError, Purpose, STORE_VERSION, StoreState};
 use postern_backup_files::write_offline_backup;
-use postern_config::{Config, HAS_ORGANISATION};
+use postern_config::Config;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock as _, Store};
+use postern_core::port::Clock as _;
 use postern_core::rules::AllowListEntry;
 use postern_core::seal::MasterBytes;
 use postern_identity::people::tables::rebuild_marker;
-use postern_migrations::{Context, FirstFile, NotUpgraded, REBUILD_AFTER_UPGRADE, Upgrade, files, is_outdated};
+use postern_migrations::{Context, FirstFile, NotUpgraded, REBUILD_AFTER_UPGRADE, Upgrade, files};
 use postern_platform::{SystemClock, SystemEntropy};
-use postern_store::{OpenStore, StoreConfig, check_no_instances};
+use postern_store::{OpenStore, StoreConfig};
 use serde_json::json;
 
+use crate::inspection::inspect;
 use crate::loss::check_not_behind;
 use crate::output::outln;
 use crate::portal::Portal;
@@ -96,18 +95,19 @@ async fn rebuild_indexes(portal: &dyn Portal, config: &Config) -> Result<bool> {
     Ok(true)
 }
 
-/// Opens the store for serving. Upgrades the embedded store first, or finishes an interrupted upgrade, and returns
-/// whether it needed either. Redis is left alone, because the operator must first stop the other instances. The backup
-/// is uploaded in the background, because a start never waits for the bucket.
+/// Opens and [inspects](inspect) the store for serving. Upgrades the embedded store first, or finishes an interrupted
+/// upgrade, and returns whether it needed either. The backup is uploaded in the background, because a start never waits
+/// for the bucket.
 ///
 /// # Errors
 ///
-/// Fails if the store cannot be opened or written, or the backup cannot be made. Also fails if this process is a demo and
-/// the store belongs to a real portal, or the other way round.
+/// Fails if the store cannot be opened, served or written, or the backup cannot be made.
 pub async fn open_at_start(config: &Config, now: Timestamp) -> Result<(OpenStore, bool)> {
     let opened = match config.store().open_with_retry().await {
-        opened if config.store().is_shared() => return Ok((opened?, false)),
-        Ok(store) if !is_outdated(&*store.store(), now).await? => return Ok((store, false)),
+        Ok(store) if inspect(config, &store, Purpose::Serve).await? != StoreState::Outdated => {
+            return Ok((store, false));
+        }
+        Err(error) if config.store().is_shared() => bail!(error),
         opened => opened,
     };
 
@@ -139,26 +139,6 @@ pub(crate) fn context(config: &Config, keys: &[MasterBytes], now: Timestamp) -> 
     });
     Context::new(keys, Arc::new(SystemEntropy), now, own_domains.collect())
         .map_err(|_| config.missing_master_key_error().into())
-}
-
-/// Returns the upgrade that the store needs, if any. Writes nothing.
-pub(crate) async fn find(
-    config: &Config,
-    store: &OpenStore,
-    keys: &[MasterBytes],
-    now: Timestamp,
-) -> Result<Option<Upgrade>> {
-    let readable = postern_migrations::readable(store).await?;
-    check_build(&*readable, HAS_ORGANISATION, now).await?;
-    // Only a store that needs an upgrade needs a master key.
-    match check_layout(&*readable, now).await {
-        Err(OpenError::NeedsUpgrade) => {}
-        result => return Ok(result.map(|()| None)?),
-    }
-
-    let context = context(config, keys, now)?;
-    let expected = postern_store::read_marker(&config.data_dir)?;
-    Ok(Upgrade::find(store, context, expected.as_deref()).await?)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -201,16 +181,12 @@ async fn back_up_and_migrate(
     trigger: Trigger,
     now: Timestamp,
 ) -> Result<Option<UpgradeReport>> {
-    if config.is_deployment() {
-        store.check_replica_setting().await?;
+    let purpose = if trigger == Trigger::Start { Purpose::Serve } else { Purpose::Upgrade };
+    if inspect(config, store, purpose).await? != StoreState::Outdated {
+        return Ok(None);
     }
-    let keys = config.existing_master_keys()?;
-    let Some(upgrade) = find(config, store, &keys, now).await? else { return Ok(None) };
-    if trigger == Trigger::Start {
-        check_owner(config, upgrade.source(), now).await?;
-    }
-
-    check_no_instances(upgrade.source()).await?;
+    let keys = config.required_master_keys()?;
+    let upgrade = Upgrade::find(store, context(config, &keys, now)?).await?;
     if store.is_shared() && !upgrade.sees_instances() {
         tracing::warn!(
             "this old version does not show whether it is running; if it is, stop it now, or it serves an empty store"
@@ -244,9 +220,4 @@ async fn back_up_and_migrate(
         return Err(error);
     }
     Ok(Some(UpgradeReport { backup, upload }))
-}
-
-/// Fails if this process is a demo and the store belongs to a real portal, or the other way round.
-pub(crate) async fn check_owner(config: &Config, store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
-    if config.is_demo() { check_not_portal(store, now).await } else { check_not_demo(store, now).await }
 }

@@ -16,8 +16,8 @@ use std::time::Duration;
 use anyhow::{Context as _, Result};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_backup::{
-    BackupSealer, OfflineBackup, OpenError, STORE_VERSION, Scratch, Stamp, State, ValueKind, Values, check_identity,
-    check_layout, load_settled_time, version_key,
+    BackupSealer, OfflineBackup, OpenError, STORE_VERSION, Scratch, Stamp, State, ValueKind, Values, load_settled_time,
+    version_key,
 };
 use postern_core::model::Timestamp;
 use postern_core::port::{
@@ -60,41 +60,34 @@ pub struct Upgrade {
 }
 
 impl Upgrade {
-    /// Returns the upgrade that the store needs, or `None` if the store is empty or has the current version. Nothing is
-    /// written. `expected` is the previously seen store ID, if any.
+    /// Prepares the upgrade of a store that an inspection has found to be outdated. Nothing is written.
     ///
     /// # Errors
     ///
-    /// Fails if the store could not be opened even after an upgrade.
-    pub async fn find(store: &OpenStore, context: Context, expected: Option<&str>) -> Result<Option<Self>, OpenError> {
+    /// Fails if no release has written the store's version.
+    pub async fn find(store: &OpenStore, context: Context) -> Result<Self, OpenError> {
         let first_names = FirstNames::find(store).await?;
-        let found = Self::find_in(store.store(), first_names, context, expected).await?;
-        Ok(found.map(|upgrade| Self { redis: store.raw_redis(), ..upgrade }))
+        Ok(Self { redis: store.raw_redis(), ..Self::find_in(store.store(), first_names, context).await? })
     }
 
     async fn find_in(
         store: Arc<dyn Store>,
         first_names: Option<Arc<FirstNames>>,
         context: Context,
-        expected: Option<&str>,
-    ) -> Result<Option<Self>, OpenError> {
+    ) -> Result<Self, OpenError> {
         let now = context.now;
         let current = store.load(&version_key(), now).await?;
         let stamp = current.map_or(Expect::Absent, |stamp| Expect::Revision(stamp.revision));
 
         let source = first_names.as_deref().map_or(&*store, |names| names as &dyn Store);
-        match check_layout(source, now).await {
-            Err(OpenError::NeedsUpgrade) => {}
-            result => return result.map(|()| None),
-        }
-        let found = Stamp::load(source, now).await?.ok_or_else(changed_meanwhile)?;
+        let is_unfinished = |found: &Stamp| *found != Stamp { version: STORE_VERSION, state: State::Open };
+        let found = Stamp::load(source, now).await?.filter(is_unfinished).ok_or_else(changed_meanwhile)?;
         if !versions::is_known_version(found.version) {
             return Err(OpenError::UnsupportedVersion(found.version.to_string()));
         }
-        check_identity(source, Some(&context.sealer), expected, now).await?;
 
         load_settled_time(source, &context.sealer, now).await;
-        Ok(Some(Self { store, redis: None, first_names, context, found, stamp }))
+        Ok(Self { store, redis: None, first_names, context, found, stamp })
     }
 
     /// Returns the store version that was found.

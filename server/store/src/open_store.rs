@@ -186,26 +186,18 @@ impl OpenStore {
         }
     }
 
-    /// Checks that the default of `redis.wait_replicas` suits this Redis, unless the setting is given.
-    ///
-    /// # Errors
-    ///
-    /// Fails with the choices that the operator has.
-    pub async fn check_replica_setting(&self) -> Result<(), OpenError> {
-        let Adapter::Redis(redis) = &self.adapter else { return Ok(()) };
-        Box::pin(redis.primaries.check_replica_setting()).await
+    /// Returns why a real portal must not rely on this Redis to keep confirmed writes through a crash or a failover. A
+    /// primary that does not answer is such a reason too.
+    pub async fn durability_fault(&self) -> Option<String> {
+        let Adapter::Redis(redis) = &self.adapter else { return None };
+        Box::pin(redis.primaries.durability_fault()).await.unwrap_or_else(|error| Some(error.into_reason()))
     }
 
-    /// Checks that the store keeps confirmed writes through a crash or a failover, as a public portal needs. From then
-    /// on, the store's health check fails if Redis stops keeping them.
-    ///
-    /// # Errors
-    ///
-    /// Fails if Redis has neither an append-only file nor a replica, and as [`Self::check_replica_setting`] does.
-    pub async fn require_durability(&self) -> Result<(), OpenError> {
-        let Adapter::Redis(redis) = &self.adapter else { return Ok(()) };
-        Box::pin(redis.primaries.require_persistence()).await?;
-        self.check_replica_setting().await
+    /// Makes the store's health check fail from now on whenever Redis has its data only in memory.
+    pub fn require_persistence(&self) {
+        if let Adapter::Redis(redis) = &self.adapter {
+            redis.primaries.require_persistence();
+        }
     }
 
     pub async fn status(&self) -> StoreStatus {

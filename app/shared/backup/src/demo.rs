@@ -6,12 +6,9 @@
 //! first opens the store.
 
 use postern_core::engine::{InternalError, Transaction};
-use postern_core::model::Timestamp;
-use postern_core::port::Store;
 use postern_identity::Backend;
 
 use super::tables;
-use super::version::OpenError;
 
 /// Adds the demo marker to a transaction. Returns `false`, and adds nothing, if the store belongs to a real portal.
 ///
@@ -38,29 +35,4 @@ pub(super) async fn write_marker(backend: &Backend) -> Result<(), InternalError>
             Ok(())
         })
         .await
-}
-
-/// Checks that a portal other than the demo may open the store.
-///
-/// # Errors
-///
-/// [`OpenError::UsedByDemo`] if the store is marked as a demo's.
-pub async fn check_not_demo(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
-    match store.load(&tables::demo_marker(), now).await? {
-        Some(_) => Err(OpenError::UsedByDemo),
-        None => Ok(()),
-    }
-}
-
-/// Checks that a demo may open the store, which it may not if the store belongs to a real portal. Only the server makes
-/// this check. A command that is run without a mail server would be mistaken for a demo.
-///
-/// # Errors
-///
-/// [`OpenError::UsedByPortal`] if the store is marked as a real portal's.
-pub async fn check_not_portal(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
-    match store.load(&tables::portal_marker(), now).await? {
-        Some(_) => Err(OpenError::UsedByPortal),
-        None => Ok(()),
-    }
 }

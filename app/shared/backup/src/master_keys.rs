@@ -94,7 +94,7 @@ pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestam
 }
 
 /// Returns the IDs of the master keys that are still in use.
-pub async fn required_key_ids(store: &dyn Store, now: Timestamp) -> Result<Vec<String>, StoreError> {
+pub(super) async fn required_key_ids(store: &dyn Store, now: Timestamp) -> Result<Vec<String>, StoreError> {
     let (keys, _) = load(store, now).await?;
     Ok(ids_in_use(keys, now))
 }
@@ -112,7 +112,7 @@ fn ids_in_use(keys: Vec<KeyInUse>, now: Timestamp) -> Vec<String> {
 }
 
 /// Fails if `sealer` lacks one of the `required` master keys.
-pub fn check_key_ids(required: Vec<String>, sealer: &Sealer) -> Result<(), OpenError> {
+pub(super) fn check_key_ids(required: Vec<String>, sealer: &Sealer) -> Result<(), OpenError> {
     let missing: Vec<String> = required.into_iter().filter(|id| !sealer.ids().contains(id)).collect();
     if missing.is_empty() {
         return Ok(());

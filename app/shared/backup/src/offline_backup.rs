@@ -9,7 +9,7 @@ use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
 
 use super::backup::{BackupSealer, backed_up_pages};
-use super::open::{StoreState, check_identity};
+use super::inspection::Facts;
 use super::tables::clock;
 use super::version::{STORE_VERSION, Stamp};
 
@@ -29,10 +29,8 @@ pub struct OfflineBackup<'a> {
 impl OfflineBackup<'_> {
     pub async fn begin(store: &dyn Store, sealer: BackupSealer, now: Timestamp) -> Result<Self, StoreError> {
         let store_version = Stamp::load(store, now).await?.map_or(STORE_VERSION, |stamp| stamp.version);
-        let identity = match check_identity(store, Some(&sealer.sealer), None, now).await {
-            Ok(StoreState::Initialized { identity }) => identity,
-            _ => String::new(),
-        };
+        let facts = Facts::read(store, now).await.unwrap_or_default();
+        let identity = facts.open_identity(Some(&sealer.sealer)).ok().flatten().unwrap_or_default();
 
         load_settled_time(store, &sealer.sealer, now).await;
         let bounds = store.time_bounds(now);

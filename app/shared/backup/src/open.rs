@@ -1,20 +1,18 @@
-//! Opens the store at startup, validating its identity, version and master keys.
+//! Opens a store, and gives a new one its identity.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
 
-use data_encoding::HEXLOWER;
 use postern_core::engine::{Records, Transaction};
-use postern_core::model::{Secret, Timestamp};
+use postern_core::model::Timestamp;
 use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreError, Write};
-use postern_core::seal::{LookupKey, MasterBytes, Sealer};
+use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::sessions::StoreSessionRecords;
 use postern_identity::{Adapters, Backend, Settings, audit, portal_key};
 use zeroize::Zeroizing;
 
-use super::demo::check_not_demo;
-use super::organisation::check_build;
-use super::version::{OpenError, check_layout, check_version, current_stamp, version_key};
+use super::inspection::{Facts, Opener, Purpose, StoreState, identity_text, lookup_key};
+use super::version::{OpenError, check_version, current_stamp, version_key};
 use super::{master_keys, recorded_settings};
 
 /// A known plaintext, which shows whether the master key is the right one.
@@ -23,8 +21,7 @@ const CANARY: &[u8] = b"postern canary";
 /// Opens a store, and initialises it if it is empty. A store that is rejected is not modified.
 ///
 /// # Errors
-/// Fails if the store is unavailable or no master key decrypts it. Rejects a store that has another version or
-/// identity, was moved, is partly restored, is a demo's while this is a real portal, or needs the full build.
+/// Fails if the store is unavailable, or if [`Facts::decide`] refuses it for [`Purpose::Open`].
 pub async fn open_store(
     adapters: Adapters,
     masters: &[MasterBytes],
@@ -33,10 +30,9 @@ pub async fn open_store(
     let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
     let store = &*adapters.store;
     let now = adapters.clock.now();
-    if !settings.is_demo {
-        check_not_demo(store, now).await?;
-    }
-    let state = check(store, masters, settings.expected_store.as_deref(), settings.has_organisation, now).await?;
+    let Settings { is_demo, has_organisation, .. } = settings;
+    let opener = Opener { sealer: Some(&sealer), is_demo, has_organisation, ..Opener::default() };
+    let state = Facts::read(store, now).await?.decide(opener, Purpose::Open)?;
 
     let version_key = version_key();
     let version = load_or_create(store, &version_key, current_stamp, now).await?.value;
@@ -99,10 +95,6 @@ async fn open_secret(
     Ok(((key, value), plaintext))
 }
 
-fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
-    Some(LookupKey::new(Secret::new(bytes.try_into().ok()?)))
-}
-
 /// Loads a record, creating it if absent. If instances race, the first write wins.
 async fn load_or_create(
     store: &dyn Store,
@@ -118,86 +110,6 @@ async fn load_or_create(
     }
 }
 
-/// The state of a store that can be opened.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StoreState {
-    /// The store is new, or its initialisation was interrupted.
-    Empty,
-    /// The store is initialised and can be decrypted with the master keys.
-    Initialized { identity: String },
-}
-
-/// Checks that a store can be opened, without modifying it. `expected` is the previously seen store ID, if any.
-/// `has_organisation` says whether this is the full build, which has the feature `organisation`.
-///
-/// # Errors
-///
-/// Fails if the store needs the full build, if its version, identity or master key does not match, or if an identity
-/// record is missing.
-pub async fn check(
-    store: &dyn Store,
-    masters: &[MasterBytes],
-    expected: Option<&str>,
-    has_organisation: bool,
-    now: Timestamp,
-) -> Result<StoreState, OpenError> {
-    // The build is checked before the version, because advice to upgrade the store would be useless if this build
-    // refuses the store anyway.
-    check_build(store, has_organisation, now).await?;
-    check_layout(store, now).await?;
-    check_identity(store, Sealer::new(masters).as_ref(), expected, now).await
-}
-
-/// Checks the identity records and the master keys. `sealer` is `None` without a master key.
-pub async fn check_identity(
-    store: &dyn Store,
-    sealer: Option<&Sealer>,
-    expected: Option<&str>,
-    now: Timestamp,
-) -> Result<StoreState, OpenError> {
-    let mut found = load_identity(store, now).await?;
-    if found.is_err() {
-        if let Some(expected) = expected {
-            return Err(OpenError::StoreEmptied(expected.to_owned()));
-        }
-        let initial_keys =
-            IDENTITY_RECORDS.into_iter().map(portal_key).chain([master_keys::list_key(), audit::initial_key()]);
-        if store.is_empty_except(&initial_keys.collect::<Vec<_>>(), now).await? {
-            return Ok(StoreState::Empty);
-        }
-        // Look again, because another instance may have just created the identity records. They must never be
-        // regenerated in a store that has data, because no account could be found with a new lookup key.
-        found = load_identity(store, now).await?;
-    }
-
-    let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
-    let sealer = sealer.ok_or(OpenError::NoMasterKey)?;
-    let lookup = sealer.open(&portal_key("lookup-key"), &lookup).ok().and_then(|bytes| lookup_key(&bytes));
-    let opens_canary = sealer.open(&portal_key("canary"), &canary).is_ok();
-    let Some(lookup) = lookup.filter(|_| opens_canary) else { return Err(OpenError::WrongMasterKey) };
-    master_keys::check_keys(store, sealer, now).await?;
-
-    let identity = identity_text(&lookup);
-    match expected {
-        Some(expected) if expected != identity => {
-            Err(OpenError::OtherStore { expected: expected.to_owned(), found: identity })
-        }
-        _ => Ok(StoreState::Initialized { identity }),
-    }
-}
-
-/// Loads the records that identify a store, or returns the name of the first one that is missing.
-async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<u8>; 3], &'static str>, StoreError> {
-    let mut records = [const { Vec::new() }; 3];
-    for (name, record) in IDENTITY_RECORDS.into_iter().zip(&mut records) {
-        match store.load(&portal_key(name), now).await? {
-            Some(stored) => *record = stored.value,
-            None => return Ok(Err(name)),
-        }
-    }
-    Ok(Ok(records))
-}
-
 /// Encrypts the canary (a fixed, known text) with the newest master key. A process proves that it has the master key by
 /// passing the result to `Maintenance::verify_canary`. Returns `None` if there is no master key.
 pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec<u8>> {
@@ -206,14 +118,6 @@ pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec
 
 pub(super) fn is_canary(sealer: &Sealer, sealed: &[u8]) -> bool {
     sealer.open(&portal_key("canary"), sealed).is_ok_and(|plaintext| plaintext.as_slice() == CANARY)
-}
-
-/// The records that identify the store of a portal.
-const IDENTITY_RECORDS: [&str; 3] = ["version", "canary", "lookup-key"];
-
-/// Derives the public store ID from the lookup key.
-fn identity_text(lookup: &LookupKey) -> String {
-    HEXLOWER.encode(&lookup.hash("store identity", &[])[..8])
 }
 
 /// The identity records of the store that was opened.

@@ -18,10 +18,11 @@ use postern_identity::accounts::tables;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::{IdentityServices, portal_key};
 
-use super::demo::{check_not_demo, check_not_portal, write_marker};
+use super::demo::write_marker;
+use super::inspection::{Facts, Purpose, is_of_organisation};
 use super::master_keys::{has_newest, list_key, register_newest};
 use super::open::{StoreIdentity, is_canary};
-use super::organisation::{self, check_build};
+use super::organisation;
 use super::recorded_settings;
 use super::tables::portal_marker;
 use super::version::{OpenError, Stamp, State};
@@ -96,37 +97,24 @@ impl Maintenance {
         is_canary(&self.identity.backend.records.sealer, ciphertext)
     }
 
-    /// Checks that this process may serve the store. A real portal also marks the store as its own, so that no demo can
-    /// use it. A failure to write that marker is only logged, so that the portal still starts when the store is full.
+    /// Marks the store as a real portal's and as the full build's, if this process is that, so that no demo and no
+    /// small build can use it later. Commands do this too, because one can add real accounts before the first start.
     ///
     /// # Errors
     ///
-    /// Fails as [`check_not_portal`] does for a demo, and as [`check_not_demo`] does for a real portal. Also fails as
-    /// [`Self::claim_for_build`] does.
-    pub async fn claim_store(&self) -> Result<(), OpenError> {
-        let store = &*self.identity.backend.store;
-        if self.identity.backend.settings.is_demo {
-            check_not_portal(store, self.identity.now()).await?;
-        } else {
-            metrics::best_effort("store marker", self.mark_store().await);
-            check_not_demo(store, self.identity.now()).await?;
-        }
-        self.claim_for_build().await
-    }
-
-    /// Makes sure that the small build never uses a store of the full build (the one with the feature `organisation`).
-    /// The full build writes a marker into the store, and the small build checks that the marker is absent.
-    ///
-    /// # Errors
-    ///
-    /// Fails as [`check_build`] does. The full build also fails if the marker is missing and cannot be written, because
-    /// the small build could then open a store that has applications.
-    pub async fn claim_for_build(&self) -> Result<(), OpenError> {
+    /// Fails if a demo or a real portal has claimed the store in the meantime. Also fails if the marker of the full
+    /// build cannot be written. The other marker may be missing, so that the portal starts when the store is full.
+    pub async fn claim_store(&self, purpose: Purpose) -> Result<(), OpenError> {
         let backend = &self.identity.backend;
+        if !backend.settings.is_demo {
+            metrics::best_effort("store marker", self.mark_store().await);
+        }
+        Facts::read(self.store(), backend.now()).await?.check_owner(backend.settings.is_demo, purpose)?;
+
         if backend.settings.has_organisation {
             organisation::write_marker(backend).await.map_err(|error| StoreError::Unavailable(error.to_string()))?;
         }
-        check_build(&*backend.store, backend.settings.has_organisation, backend.now()).await
+        Ok(())
     }
 
     /// Records the settings that later starts need to know. Only a server calls this, because a command may run with
@@ -177,11 +165,11 @@ impl Maintenance {
         {
             return Err(NotReady::UsedByPortal);
         }
-        match check_build(&**store, self.identity.backend.settings.has_organisation, self.identity.now()).await {
-            Ok(()) => self.check_identity().await,
-            Err(OpenError::Store(error)) => Err(error.into()),
-            Err(_) => Err(NotReady::UsedByOrganisation),
+        if !self.identity.backend.settings.has_organisation && is_of_organisation(&**store, self.identity.now()).await?
+        {
+            return Err(NotReady::UsedByOrganisation);
         }
+        self.check_identity().await
     }
 
     /// Verifies the identity records, rewrites any that are missing and re-registers the current master key.

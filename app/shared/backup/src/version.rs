@@ -14,6 +14,14 @@ pub enum OpenError {
     Store(#[from] StoreError),
     #[error("no master key is configured")]
     NoMasterKey,
+    #[error("the running portal does not use the first master key yet; restart the portal, and try again")]
+    NewKeyNotLoaded,
+    #[error("the store is empty; start the server first")]
+    Empty,
+    #[error("the store is in use: stop the portal on all machines. If an instance was killed, wait 30 seconds")]
+    InUse,
+    #[error("Redis cannot be used: {0}")]
+    UnfitRedis(String),
     #[error(
         "master_key does not decrypt the store: configure the store's key. If you are changing keys, list the new key \
          first and the old key after it"
@@ -131,16 +139,6 @@ pub fn version_key() -> Key {
 /// Returns the encoded version stamp of an open store that has the current version.
 pub fn current_stamp() -> Vec<u8> {
     Stamp { version: STORE_VERSION, state: State::Open }.to_bytes()
-}
-
-/// Checks that the store is empty or has the layout that this binary writes.
-///
-/// # Errors
-///
-/// Fails if the store is unavailable, has another version, was moved or is being restored.
-pub async fn check_layout(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
-    let stamp = store.load(&version_key(), now).await?;
-    stamp.map_or(Ok(()), |stamp| check_version(&stamp.value))
 }
 
 /// Accepts only the version stamp that this binary writes.

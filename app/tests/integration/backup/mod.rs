@@ -2,6 +2,7 @@
 
 mod alert;
 mod changes;
+mod inspection;
 mod master_keys;
 mod rebuild;
 mod restored;

@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use postern_backup::{NotReady, OpenError, STORE_VERSION};
 use postern_core::port::{Expect, Key, Store, Write};
-use postern_identity::Settings;
 use postern_testing::{ManualClock, MemoryStore};
 
 use crate::harness::{ADA, Options, ResultExt, TestApp, concurrently, masters};
@@ -231,29 +230,6 @@ async fn interrupted_initialisation_completes_on_next_startup() {
 
         deployment.start_with(&[1]).await.expect("open");
     }
-}
-
-#[tokio::test]
-async fn startup_fails_if_expected_store_was_wiped_or_replaced() {
-    let deployment = Deployment::default();
-    let app = deployment.start_with(&[1]).await.expect("open");
-    let known = app.portal.maintenance.store_identity().to_owned();
-    let expecting = Settings { expected_store: Some(known.clone()), ..Settings::default() };
-    app.restarted(expecting.clone()).await;
-
-    let refusal =
-        TestApp::try_start(Options { settings: expecting.clone(), seed: 3, ..Options::default() }).await.err();
-    assert!(matches!(&refusal, Some(OpenError::StoreEmptied(expected)) if *expected == known), "{refusal:?}");
-
-    let other = Deployment::default();
-    // The RNG seed depends on the store's call count, so this extra read yields a different store ID.
-    other.record("version").await;
-    other.start_with(&[1]).await.expect("open");
-    let refusal =
-        TestApp::try_start(Options { store: other.store, settings: expecting, seed: 3, ..Options::default() })
-            .await
-            .err();
-    assert!(matches!(&refusal, Some(OpenError::OtherStore { expected, .. }) if *expected == known), "{refusal:?}");
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures::TryStreamExt as _;
 use postern_admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_applications::ApplicationFields;
-use postern_backup::{NotReady, OpenError};
+use postern_backup::{NotReady, OpenError, Purpose};
 use postern_core::factor::passkey::AuthenticationResponse;
 use postern_core::model::{Language, TimeZone, Timestamp};
 use postern_identity::Settings;
@@ -248,9 +248,9 @@ async fn production_portal_refuses_a_store_with_the_sample_company_even_after_a_
 #[tokio::test]
 async fn demo_creates_no_sample_company_in_a_store_that_a_production_portal_uses() {
     let demo = TestApp::with(demo_settings()).await;
-    demo.portal.maintenance.claim_store().await.expect("an unmarked store");
+    demo.portal.maintenance.claim_store(Purpose::Serve).await.expect("an unmarked store");
     let real = demo.restarted(Settings::default()).await;
-    real.portal.maintenance.claim_store().await.expect("an unmarked store");
+    real.portal.maintenance.claim_store(Purpose::Serve).await.expect("an unmarked store");
 
     let created = demo.portal.organisation.sample_company.create().await;
     assert!(matches!(created, Err(UseCaseError::Refused(CompanyRefusal::NotCreated))), "{created:?}");
@@ -262,7 +262,7 @@ async fn demo_creates_no_sample_company_in_a_store_that_a_production_portal_uses
 #[tokio::test]
 async fn demo_refuses_the_restored_backup_of_a_production_portal() {
     let real = TestApp::with(Settings::default()).await;
-    real.portal.maintenance.claim_store().await.expect("an unmarked store");
+    real.portal.maintenance.claim_store(Purpose::Serve).await.expect("an unmarked store");
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, &back_up(&real.portal, real.now()).await, real.now()).await.expect("a restore");
 
@@ -270,7 +270,7 @@ async fn demo_refuses_the_restored_backup_of_a_production_portal() {
         .await
         .expect("commands open the store");
 
-    assert!(matches!(demo.portal.maintenance.claim_store().await, Err(OpenError::UsedByPortal)));
+    assert!(matches!(demo.portal.maintenance.claim_store(Purpose::Serve).await, Err(OpenError::UsedByPortal)));
 }
 
 mod slow {
@@ -356,8 +356,8 @@ mod slow {
         let demo = TestApp::with(demo_settings()).await;
         let real = demo.restarted(Settings::default()).await;
         create(&demo).await;
-        assert!(matches!(real.portal.maintenance.claim_store().await, Err(OpenError::UsedByDemo)));
-        demo.portal.maintenance.claim_store().await.expect("the demo keeps its store");
+        assert!(matches!(real.portal.maintenance.claim_store(Purpose::Serve).await, Err(OpenError::UsedByDemo)));
+        demo.portal.maintenance.claim_store(Purpose::Serve).await.expect("the demo keeps its store");
     }
 
     #[tokio::test]

@@ -45,11 +45,8 @@ pub enum Request {
         new_key: ApiKey,
         new_secret: Secret<String>,
     },
-    /// Checks that the running portal can reach its store, and that it has the same master key as the command. `canary`
-    /// is a test value that the command has encrypted with its key. Returns the store's `StartConditions`.
-    CheckConfig {
-        canary: Option<Vec<u8>>,
-    },
+    /// Asks the running portal for the facts that decide who may open its store.
+    Inspect,
     /// Makes the running portal look for damaged records and backups, and then run its monitored checks.
     RunChecks,
     /// Streams a backup in base64 chunks. Backups are numbered, and `after` is the highest number that already exists
@@ -318,7 +315,7 @@ impl Request {
             | Self::Invitations(InvitationsCommand::List)
             | Self::ApiKeys(ApiKeysCommand::List)
             | Self::Audit(_)
-            | Self::CheckConfig { .. }
+            | Self::Inspect
             | Self::RunChecks
             | Self::Backup { .. } => true,
             Self::Organisation(request) => request.is_read_only(),

@@ -11,6 +11,7 @@ use anyhow::{Result, ensure};
 use clap::Args;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
+use postern_backup::StoreState;
 use postern_backup_files::DataLoss;
 use postern_checks::{backups, certificate, failure};
 use postern_config::{CertificateFiles, Config};
@@ -123,17 +124,19 @@ async fn check_mail(config: &Config, reported: &[Finding]) -> Finding {
 
 /// Checks that the configuration opens the store, and adds the findings of the monitored checks.
 async fn check_portal(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
-    let mut store = match check::probe_store(config).await {
+    let probe = check::probe_store(config).await;
+    let can_be_opened = matches!(probe, Ok((StoreState::Current(_), _)));
+    let mut store = match probe {
         Err(error) if error.is::<DataLoss>() => failure(Check::DataLoss, &error),
-        result => judge_probe(Check::Store, result),
+        result => judge_probe(Check::Store, result.map(|(_, summary)| summary)),
     };
     let (answer, mut report) = monitored::ask_portal(config).await;
 
     // If no portal is running, run the checks in this process. That is not attempted if a portal is running but has
     // failed to report, because it may still have the store locked.
-    if report.is_none() && answer.severity != Problem && store.severity == Good {
+    if report.is_none() && answer.severity != Problem && can_be_opened {
         match monitored::run_here(portal, config).await {
-            Ok(own_report) => report = own_report,
+            Ok(own_report) => report = Some(own_report),
             Err(error) => store = failure(Check::Store, &error),
         }
     }

@@ -3,10 +3,7 @@
 use anyhow::Result;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
-use postern_backup::StoreState;
-use postern_config::{Config, HAS_ORGANISATION};
-use postern_core::port::Clock as _;
-use postern_platform::SystemClock;
+use postern_config::Config;
 
 use crate::commands::{Connection, Request};
 use crate::portal::Portal;
@@ -36,23 +33,11 @@ async fn request_report(connection: Connection) -> Result<CheckReport> {
     Ok(serde_json::from_value(output.json)?)
 }
 
-/// Runs the checks in this process. Returns `None` before the first start, because opening the store would create it.
-pub(super) async fn run_here(portal: &dyn Portal, config: &Config) -> Result<Option<CheckReport>> {
-    if !config.store().exists() {
-        return Ok(None);
-    }
-
-    let store = config.store().open().await?;
-    let keys = config.existing_master_keys()?;
-    if let StoreState::Empty =
-        postern_backup::check(&*store.store(), &keys, None, HAS_ORGANISATION, SystemClock.now()).await?
-    {
-        return Ok(None);
-    }
-
-    let services = portal.open_on_store(config, &store, &keys).await?;
+/// Runs the checks in this process.
+pub(super) async fn run_here(portal: &dyn Portal, config: &Config) -> Result<CheckReport> {
+    let services = portal.open_on_store(config, &config.store().open().await?, &config.required_master_keys()?).await?;
     let checker = services.into_checker(config, None);
 
     checker.scrub().await;
-    Ok(Some(checker.run().await))
+    Ok(checker.run().await)
 }

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use postern_backup::{
-    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, Values, check_build, undo_move,
+    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, Values, is_of_organisation, undo_move,
 };
 use postern_backup_files::{is_journal, list_backups, parent_dir, write_offline_backup};
 use postern_config::{Config, ConfigSources, HAS_ORGANISATION, NEEDS_ORGANISATION};
@@ -129,7 +129,7 @@ async fn reopen(config: &Config) -> Result<()> {
     ensure!(config.store().exists(), "it does not exist; check data_dir and --config");
     let now = SystemClock.now();
     let store = config.store().open().await?;
-    check_build(&*store.store(), HAS_ORGANISATION, now).await?;
+    ensure!(HAS_ORGANISATION || !is_of_organisation(&*store.store(), now).await?, OpenError::UsedByOrganisation);
     Ok(undo_move(&*store.store(), now).await?)
 }
 
@@ -200,10 +200,8 @@ impl Restore<'_> {
     async fn plan(&self, snapshot: Snapshot, existing: Option<&dyn Store>) -> Result<RestorePlan> {
         // Refuse to replace a store that needs the feature `organisation` if this build lacks it. Ignore other errors:
         // they mean that the store is damaged, and a restore must be able to replace a damaged store.
-        if let Some(store) = existing
-            && let Err(error @ OpenError::UsedByOrganisation) = check_build(store, HAS_ORGANISATION, self.now).await
-        {
-            bail!(error);
+        if let Some(store) = existing.filter(|_| !HAS_ORGANISATION) {
+            ensure!(!matches!(is_of_organisation(store, self.now).await, Ok(true)), OpenError::UsedByOrganisation);
         }
 
         let old_store = existing.filter(|_| !self.args.discard_newer);

@@ -1,9 +1,11 @@
 use std::collections::BTreeMap;
 
 use futures::TryStreamExt as _;
+use postern_backup::Facts;
 use postern_core::model::Secret;
 use postern_core::port::{Content, Key, LogEntry, NewJob, StoredValue};
 use postern_core::rules::settling::Settling;
+use postern_core::seal::Sealer;
 use postern_testing::{MemoryStore, SeededEntropy};
 use rmpv::Value;
 
@@ -42,7 +44,7 @@ async fn outdated() -> Arc<MemoryStore> {
 }
 
 async fn find(store: &Arc<MemoryStore>, now: Timestamp) -> Result<Upgrade> {
-    Upgrade::find_in(store.clone(), None, test_context(now), None).await?.context("no upgrade is needed")
+    Ok(Upgrade::find_in(store.clone(), None, test_context(now)).await?)
 }
 
 async fn upgrade(store: &Arc<MemoryStore>, now: Timestamp) -> Result<()> {
@@ -145,9 +147,9 @@ async fn upgrade_with_a_new_master_key_is_neither_finished_nor_opened_without_it
     for calls in 0.. {
         store.restore_snapshot(&snapshot);
         let context = Context::new(&both, Arc::new(SeededEntropy::new(9)), NOW, Vec::new()).expect("a master key");
-        let found = Upgrade::find_in(store.clone(), None, context, None).await.expect("a store");
+        let found = Upgrade::find_in(store.clone(), None, context).await.expect("an outdated store");
         store.fail_after(calls);
-        let result = found.expect("an outdated store").run(&test_scratch(), |_| {}).await;
+        let result = found.run(&test_scratch(), |_| {}).await;
         store.set_down(false);
 
         if Stamp::load(&*store, NOW).await.expect("a store").is_some_and(|stamp| stamp.version == STORE_VERSION) {
@@ -157,7 +159,7 @@ async fn upgrade_with_a_new_master_key_is_neither_finished_nor_opened_without_it
             break;
         }
     }
-    let opened = postern_backup::check(&*store, &[old], None, true, NOW).await;
+    let opened = Facts::read(&*store, NOW).await.expect("a store").open_identity(Sealer::new(&[old]).as_ref());
     assert!(matches!(opened, Err(OpenError::WrongMasterKey)), "{opened:?}");
 }
 

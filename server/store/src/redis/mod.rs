@@ -38,6 +38,7 @@ mod standalone;
 mod tls;
 mod wait_queue;
 
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
@@ -517,7 +518,11 @@ impl Store for RedisStore {
     async fn ping(&self) -> Result<()> {
         let nodes = self.primaries.nodes().await?;
         nodes.iter().try_for_each(NodeInfo::check)?;
-        self.primaries.replicas.check_persistence(&nodes).map_err(|reason| unavailable(format!("Redis: {reason}")))
+        let replicas = &self.primaries.replicas;
+        if replicas.needs_persistence.load(Ordering::Relaxed) {
+            replicas.check_persistence(&nodes).map_err(|reason| unavailable(format!("Redis: {reason}")))?;
+        }
+        Ok(())
     }
 }
 

@@ -39,34 +39,30 @@ impl Primaries {
         Ok(())
     }
 
-    /// Fails if `redis.wait_replicas` is not set, although no default suits this Redis.
-    pub(crate) async fn check_replica_setting(&self) -> Result<(), OpenError> {
+    /// Returns why Redis would forget confirmed writes, or why no default of `redis.wait_replicas` suits it.
+    pub(crate) async fn durability_fault(&self) -> Result<Option<String>> {
         let replicas = &self.replicas;
-        if replicas.configured.is_some() {
-            return Ok(());
-        }
-
-        let nodes = self.nodes().await.map_err(|error| unusable(error.into_reason()))?;
+        let nodes = self.nodes().await?;
         let any_has = |count| nodes.iter().any(|node| node.connected_replicas() == count);
         // Ask only at the first start. Later, one replica is what a failover leaves, and the portal must start then.
         let is_first_start = !replicas.has_served.load(Ordering::Relaxed);
 
-        if replicas.lacks_wait.load(Ordering::Relaxed) {
-            Err(unusable(NO_WAIT))
+        let fault = if let Err(fault) = replicas.check_persistence(&nodes) {
+            Some(fault)
+        } else if replicas.configured.is_some() {
+            None
+        } else if replicas.lacks_wait.load(Ordering::Relaxed) {
+            Some(NO_WAIT)
         } else if any_has(None) {
-            Err(unusable(HIDDEN_REPLICAS))
-        } else if is_first_start && any_has(Some(1)) {
-            Err(unusable(ONE_REPLICA))
+            Some(HIDDEN_REPLICAS)
         } else {
-            Ok(())
-        }
+            (is_first_start && any_has(Some(1))).then_some(ONE_REPLICA)
+        };
+        Ok(fault.map(str::to_owned))
     }
 
-    /// Fails if Redis has neither an append-only file nor a replica. From now on, the health check fails then too.
-    pub(crate) async fn require_persistence(&self) -> Result<(), OpenError> {
+    pub(crate) fn require_persistence(&self) {
         self.replicas.needs_persistence.store(true, Ordering::Relaxed);
-        let nodes = self.nodes().await.map_err(|error| unusable(error.into_reason()))?;
-        self.replicas.check_persistence(&nodes).map_err(unusable)
     }
 }
 

@@ -58,10 +58,9 @@ impl Replicas {
         self.remember_if(online > 1 || since.is_some_and(|since| since.until(now) >= REMEMBER_AFTER));
     }
 
-    /// Fails if this process has required persistence, and a primary has none.
+    /// Fails if a primary has no persistence.
     pub fn check_persistence(&self, nodes: &[NodeInfo]) -> Result<(), &'static str> {
-        let is_at_risk = self.needs_persistence.load(Ordering::Relaxed) && !self.is_remembered();
-        if is_at_risk && nodes.iter().any(NodeInfo::has_only_copy_in_memory) { Err(FORGETS) } else { Ok(()) }
+        if !self.is_remembered() && nodes.iter().any(NodeInfo::has_only_copy_in_memory) { Err(FORGETS) } else { Ok(()) }
     }
 }
 

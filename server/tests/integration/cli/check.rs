@@ -74,21 +74,20 @@ async fn check_config_detects_wrong_master_key_with_server_running_or_stopped() 
     let (status, output) = postern.run(CHECK, &[], &[]);
     assert!(status == 0 && output.contains("responds and has the same master key"), "{output}");
 
-    for (set, unset) in [(&[("POSTERN_MASTER_KEY", OTHER_KEY)][..], &[][..]), (&[], &["POSTERN_MASTER_KEY"])] {
-        let (status, output) = postern.run(CHECK, set, unset);
-        assert!(status == 1 && output.contains("store: FAILED") && output.contains("different master key"), "{output}");
-    }
+    let assert_refuses_other_keys = |postern: &Postern| {
+        let (status, output) = postern.run(CHECK, &[("POSTERN_MASTER_KEY", OTHER_KEY)], &[]);
+        assert!(status == 1 && output.contains("does not decrypt the store"), "{output}");
+        let (status, output) = postern.run(CHECK, &[], &["POSTERN_MASTER_KEY"]);
+        assert!(status == 1 && output.contains("set master_key to the store's key"), "{output}");
+    };
+    assert_refuses_other_keys(&postern);
 
     postern.process.stop();
     let files = postern.files();
     let (status, output) = postern.run(CHECK, &[], &[]);
-    assert!(status == 0 && output.contains("the master key opens it, and its ID is unchanged"), "{output}");
+    assert!(status == 0 && output.contains("the master key opens it"), "{output}");
 
-    let (status, output) = postern.run(CHECK, &[("POSTERN_MASTER_KEY", OTHER_KEY)], &[]);
-    assert!(status == 1 && output.contains("does not decrypt the store"), "{output}");
-
-    let (status, output) = postern.run(CHECK, &[], &["POSTERN_MASTER_KEY"]);
-    assert!(status == 1 && output.contains("no master key is configured"), "{output}");
+    assert_refuses_other_keys(&postern);
     assert_eq!(postern.files(), files, "nothing was made");
 }
 
@@ -118,7 +117,7 @@ async fn check_config_fails_if_store_id_changed() {
     let identity = fs::read_to_string(&marker).expect("a marker");
 
     let (status, output) = postern.run(CHECK, &[], &[]);
-    assert!(status == 0 && output.contains("its ID is unchanged") && output.contains(identity.trim()), "{output}");
+    assert!(status == 0 && output.contains(identity.trim()), "{output}");
 
     fs::write(&marker, "0123456789abcdef\n").expect("written");
     let (status, output) = postern.run(CHECK, &[], &[]);

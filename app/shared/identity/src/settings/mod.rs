@@ -46,8 +46,6 @@ crate::settings! {
         /// Whether the store is Redis. After a Redis failover, an instance may still be connected to the old primary,
         /// whose data is outdated.
         pub is_store_shared: bool = computed(|_| false),
-        /// The expected store ID. If set, opening a different or empty store fails.
-        pub expected_store: Option<String> = computed(|_| None::<String>),
         /// The operator's logo and accent colour.
         pub branding: Branding = computed(|_| Branding::default()),
         /// Name shown on pages, in emails and in authenticator apps.

@@ -14,6 +14,7 @@ use std::time::Duration;
 use data_encoding::BASE64;
 use postern_admin::Admin;
 use postern_admin::status_api::Process;
+use postern_backup::Facts;
 use postern_backup_files::Export;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
@@ -30,7 +31,6 @@ use crate::organisation;
 use crate::portal::CommandServices;
 use crate::reply::CommandError;
 use crate::reply::{Failure, Output, Reply};
-use crate::start_conditions::StartConditions;
 use crate::text;
 
 /// How often the progress of a request is sent.
@@ -145,13 +145,10 @@ async fn dispatch(
             }
             Output::done()
         }
-        Request::CheckConfig { canary } => {
+        Request::Inspect => {
             services.backend.ping().await.map_err(InternalError::from)?;
-            if !canary.is_some_and(|canary| maintenance.verify_canary(&canary)) {
-                return Ok(failed("it uses a different master key"));
-            }
-            let conditions = StartConditions::load(maintenance.store(), services.backend.now()).await;
-            Output::done_with(&conditions.map_err(InternalError::from)?)
+            let facts = Facts::read(maintenance.store(), services.backend.now()).await;
+            Output::done_with(&facts.map_err(InternalError::from)?)
         }
         Request::RunChecks => match process {
             Some(process) => {
