@@ -161,9 +161,11 @@ impl RedisServer {
 
     /// Turns on the append-only file, which a portal on a public origin needs. It stays on after a restart.
     pub fn enable_append_only_file(&mut self) {
-        assert_eq!(self.cli(&["config", "set", "appendonly", "yes"]), "OK");
+        for (name, value) in [("appendfsync", "always"), ("appendonly", "yes")] {
+            assert_eq!(self.cli(&["config", "set", name, value]), "OK");
+            self.options.extend([format!("--{name}"), value.to_owned()]);
+        }
         self.await_info("persistence", "aof_rewrite_in_progress:0");
-        self.options.extend(["--appendonly", "yes"].map(String::from));
     }
 
     pub fn port(&self) -> u16 {

@@ -13,7 +13,9 @@ locals {
     POSTERN_MAIL_FROM       = "Postern <postern@${local.core.domain}>"
     # Each write waits for one of the two replicas, so that either replica can fail.
     POSTERN_REDIS_WAIT_REPLICAS = "1"
-    # ElastiCache has no append-only file, so only backups survive the loss of all nodes. The bucket retains old ones.
+    # ElastiCache has no append-only file. It replaces a failed primary with a replica.
+    POSTERN_REDIS_DURABLE = "true"
+    # Only backups survive the loss of all nodes. The bucket retains old ones.
     POSTERN_BACKUP_DIR    = "${local.data}/backups"
     POSTERN_BACKUP_BUCKET = "s3://${local.core.backups_name}"
     POSTERN_BACKUP_EVERY  = "1"

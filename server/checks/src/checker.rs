@@ -231,9 +231,14 @@ impl Checker {
 }
 
 impl Sources {
-    /// Checks that the store accepts writes, as `/readyz` does. Only a serving portal runs this check, because it
-    /// writes to the store and `doctor` must change nothing.
+    /// Checks that the store keeps its writes. Only a serving portal also checks that it accepts them, as `/readyz`
+    /// does, because `doctor` must change nothing.
     async fn check_store(&self) -> Result<Vec<Finding>> {
+        if self.store.has_failed_file().await? {
+            let text = "Redis has failed to write its append-only file, so do not restart it. Check its log and its \
+                        free disk space, and then run `redis-cli bgrewriteaof`";
+            return Ok(vec![Check::Store.finding(Problem, text)]);
+        }
         let Some(serving) = &self.serving else { return Ok(Vec::new()) };
         serving.health.store.check().await?;
         Ok(vec![Check::Store.finding(Good, "accepts writes")])

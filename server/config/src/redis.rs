@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::model::Secret;
 use postern_identity::settings;
-use postern_identity::settings::{Field, ParseResult, expected, optional, setting};
+use postern_identity::settings::{Field, ParseResult, expected, from_str, optional, setting};
 use postern_store::{RedisSettings, without_tls};
 
 use super::parse::{self, duration, integer};
@@ -18,9 +18,12 @@ settings! {
         /// How long to wait for Redis at startup: 0s to 1h.
         start_wait: Duration = setting("redis.start_wait", "60s", duration(0..=3600, "s")),
         /// Number of Redis replicas that must acknowledge each write within a second, so that a failover cannot lose
-        /// it: 0 to 10. By default, writes wait for one replica if Redis has any. Set this to 0 after you have removed
-        /// all replicas for good.
+        /// it: 0 to 10. By default, writes wait for one replica if Redis has any. After you have removed all
+        /// replicas for good, start once with 0.
         wait_replicas: Option<u32> = optional("redis.wait_replicas", integer(0..=10)).allow_integer(),
+        /// Set this to `true` if your provider keeps the data of Redis through a crash without an append-only file, or
+        /// hides its settings. Postern then no longer asks for `appendonly yes` and `appendfsync always`.
+        durable: bool = setting("redis.durable", "false", from_str("true or false")),
         /// PEM file with the CA certificates to trust for Redis, instead of the system's CA certificates.
         ca_file: Option<PathBuf> = optional("redis.ca_file", parse::file),
         /// PEM file with a client certificate and its chain, if Redis requires a client certificate.
@@ -44,8 +47,8 @@ pub(super) fn section() -> Field<RedisSettings> {
             reader.error("redis.url", format!("{}, or set redis.ca_file", parse::NO_SYSTEM_ROOTS));
         }
 
-        let RedisSection { prefix, start_wait, wait_replicas, ca_file, certificate_file, key_file } = section;
-        Some(RedisSettings { prefix, start_wait, wait_replicas, ca_file, certificate_file, key_file })
+        let RedisSection { prefix, start_wait, wait_replicas, durable, ca_file, certificate_file, key_file } = section;
+        Some(RedisSettings { prefix, start_wait, wait_replicas, durable, ca_file, certificate_file, key_file })
     })
 }
 

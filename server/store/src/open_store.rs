@@ -13,7 +13,7 @@ use postern_core::port::{Clock, IndexRange, Key, SessionRecords, Store, StoreErr
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
 use super::marker::marker_path;
-use super::redis::{JournalFeed, Poll, RawRedis, RedisSessionRecords, RedisSettings, RedisStore, Rollback};
+use super::redis::{JournalFeed, Poll, RawRedis, RedisSessionRecords, RedisSettings, RedisStore, Rollback, unusable};
 use super::timed::{TimedSessionRecords, TimedStore};
 
 /// How often the embedded store removes expired rows and flushes deferred writes.
@@ -96,7 +96,7 @@ impl<'a> StoreConfig<'a> {
             return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
         };
         let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
-        redis.primaries.load_replicas().await?;
+        redis.primaries.load_replicas().await.map_err(|error| unusable(error.into_reason()))?;
         Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
     }
 
@@ -198,6 +198,12 @@ impl OpenStore {
         if let Adapter::Redis(redis) = &self.adapter {
             redis.primaries.require_persistence();
         }
+    }
+
+    /// Returns whether Redis has failed to write or to rewrite its append-only file.
+    pub async fn has_failed_file(&self) -> Result<bool, StoreError> {
+        let Adapter::Redis(redis) = &self.adapter else { return Ok(false) };
+        redis.primaries.has_failed_file().await
     }
 
     pub async fn status(&self) -> StoreStatus {

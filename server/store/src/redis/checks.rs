@@ -9,6 +9,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Key, StoreError, StoreMemory};
 
 use super::client::Client;
+use super::durability::CURE;
 use super::errors::{is_outage, is_temporary, to_store_error};
 use super::keys::Kind;
 use super::node::NodeInfo;
@@ -150,9 +151,10 @@ impl Primaries {
     }
 
     /// Returns the ways in which this Redis differs from the recommended setup in `deploy/redis`, without duplicates.
-    pub(crate) async fn risks(&self) -> Result<Vec<&'static str>> {
+    pub(crate) async fn risks(&self) -> Result<Vec<String>> {
+        let nodes = self.nodes().await?;
         let mut risks = Vec::new();
-        for node in self.nodes().await? {
+        for node in &nodes {
             let has_replicas = node.connected_replicas() > Some(0);
             risks.extend(node.advice(self.replicas.to_wait_for(has_replicas || self.replicas.is_remembered())));
             if has_replicas && self.router.is_clustered() {
@@ -164,7 +166,9 @@ impl Primaries {
         }
         risks.sort_unstable();
         risks.dedup();
-        Ok(risks)
+
+        let file = self.file_risks(&nodes).await?.first().map(|risk| format!("Redis is not durable: {risk}. {CURE}"));
+        Ok(file.into_iter().chain(risks.into_iter().map(str::to_owned)).collect())
     }
 
     /// Returns Redis configuration recommendations for `postern doctor`.
@@ -182,7 +186,7 @@ impl Primaries {
         if skew > MAX_CLOCK_SKEW_SECS {
             advice.push(format!("the clocks of Redis and this machine differ by {skew} s; synchronise both"));
         }
-        advice.extend(self.risks().await?.into_iter().map(str::to_owned));
+        advice.extend(self.risks().await?);
         Ok(advice)
     }
 }

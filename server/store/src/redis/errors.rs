@@ -4,7 +4,7 @@
 //! fred keeps only the `Debug` text of I/O and TLS errors, so their cause has to be read from that text. Messages name
 //! no host, because `/readyz` shows them publicly.
 
-use fred::prelude::{Error, ErrorKind};
+use fred::prelude::{Error, ErrorKind, FredResult};
 use postern_core::port::StoreError;
 
 use super::codec;
@@ -12,7 +12,7 @@ use super::codec;
 pub(super) const FENCED: &str = "it was upgraded, moved or replaced, so this process may no longer write to it";
 pub(super) const TIMED_OUT: &str = "Redis does not answer in time";
 pub(super) const CHECK_REPLICAS: &str = "check the replicas of Redis. If you have removed them for good, set \
-    redis.wait_replicas to 0 in Postern, and in Redis set appendonly to yes and min-replicas-to-write to 0";
+    min-replicas-to-write to 0 in Redis, and start Postern once with redis.wait_replicas = 0";
 const CONNECTION_FAILED: &str = "the connection to Redis failed";
 const CHECK_CREDENTIALS: &str = "check the user and password in redis.url";
 const UNTRUSTED: &str = "the certificate of Redis is not from a trusted CA; set redis.ca_file to that CA's certificate";
@@ -99,6 +99,14 @@ pub(super) fn to_store_error(error: Error) -> StoreError {
         details if details.contains("OOM command") => StoreError::Full(describe(&error)),
         _ if is_outage(&error) => StoreError::Unavailable(describe(&error)),
         _ => StoreError::Unusable(describe(&error)),
+    }
+}
+
+/// Returns `None` if Redis refuses a command for good, and fails if it cannot answer for now.
+pub(super) fn unless_refused<T>(reply: FredResult<T>) -> Result<Option<T>, StoreError> {
+    match reply.map_err(to_store_error) {
+        Err(error) if is_temporary(&error) => Err(error),
+        reply => Ok(reply.ok()),
     }
 }
 

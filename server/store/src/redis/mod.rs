@@ -10,6 +10,7 @@ mod commit;
 mod connections;
 mod distinct;
 mod dns;
+mod durability;
 mod errors;
 mod fence;
 mod journal;
@@ -20,7 +21,6 @@ mod poll;
 mod pool;
 mod primaries;
 mod raw;
-mod replica_checks;
 mod replicas;
 mod replication;
 mod reservation;
@@ -61,6 +61,7 @@ use self::batch::Batch;
 use self::client::Client;
 use self::codec::{arg, time_arg};
 use self::distinct::Distinct;
+use self::durability::{CURE, NO_FILE};
 use self::errors::{describe, is_permanent, to_store_error};
 use self::fence::Fence;
 pub use self::journal::{JournalFeed, JournalPage, JournaledCommit};
@@ -216,7 +217,8 @@ impl RedisStore {
 async fn connect(config: &Config, settings: &RedisSettings) -> FredResult<Primaries> {
     let router = Router::connect(config.clone()).await?;
     let replicas = Arc::new(Replicas::new(settings.wait_replicas));
-    let primaries = Primaries { router, names: KeyNames::new(&settings.prefix), replicas };
+    let primaries =
+        Primaries { router, names: KeyNames::new(&settings.prefix), replicas, is_durable: settings.durable };
     primaries.check_serving().await?;
     Ok(primaries)
 }
@@ -240,7 +242,7 @@ async fn connect_with_retry(config: &Config, settings: &RedisSettings) -> FredRe
     }
 }
 
-fn unusable(reason: impl std::fmt::Display) -> OpenError {
+pub(crate) fn unusable(reason: impl std::fmt::Display) -> OpenError {
     OpenError(format!("Redis cannot be used: {reason}"))
 }
 
@@ -519,8 +521,9 @@ impl Store for RedisStore {
         let nodes = self.primaries.nodes().await?;
         nodes.iter().try_for_each(NodeInfo::check)?;
         let replicas = &self.primaries.replicas;
-        if replicas.needs_persistence.load(Ordering::Relaxed) {
-            replicas.check_persistence(&nodes).map_err(|reason| unavailable(format!("Redis: {reason}")))?;
+        let needs_file = replicas.needs_persistence.load(Ordering::Relaxed) && !replicas.is_remembered();
+        if needs_file && nodes.iter().any(NodeInfo::has_only_copy_in_memory) {
+            return Err(unavailable(format!("Redis: {NO_FILE}. {CURE}")));
         }
         Ok(())
     }

@@ -92,7 +92,7 @@ impl NodeInfo {
     /// availability.
     pub(super) fn advice(&self, wait_replicas: u32) -> Vec<&'static str> {
         let has_value = |name, value| self.get(name) == Some(value);
-        let save_failed = has_value("rdb_last_bgsave_status", "err") || has_value("aof_last_write_status", "err");
+        let save_failed = has_value("rdb_last_bgsave_status", "err");
         let replication = self.connected_replicas().and_then(|replicas| match (replicas, wait_replicas) {
             (0, 0) => Some(
                 "Redis has no replica, so it is a single point of failure; for high availability, add two replicas",
@@ -109,9 +109,6 @@ impl NodeInfo {
         });
 
         let advice = [
-            has_value("aof_enabled", "0").then_some(
-                "a Redis node that restarts loses all writes since its last snapshot; set appendonly to yes",
-            ),
             save_failed.then_some("Redis failed to save its data; check its log and its free disk space"),
             replication,
             has_value("maxmemory", "0").then_some("Redis has no maxmemory, so the OOM killer may terminate it"),
@@ -214,8 +211,8 @@ mod tests {
         let durable = "aof_enabled:1 aof_last_write_status:ok rdb_last_bgsave_status:ok connected_slaves:2 maxmemory:9";
         assert_eq!(node(durable).advice(1), [""; 0]);
         assert_eq!(node("").advice(0), [""; 0], "hidden properties are ignored");
-        let misconfigured = "aof_enabled:0 rdb_last_bgsave_status:err connected_slaves:0 maxmemory:0";
-        assert_eq!(node(misconfigured).advice(0).len(), 4);
+        let misconfigured = "rdb_last_bgsave_status:err connected_slaves:0 maxmemory:0";
+        assert_eq!(node(misconfigured).advice(0).len(), 3);
     }
 
     #[test]

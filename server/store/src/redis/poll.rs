@@ -44,14 +44,18 @@ impl RedisStore {
             replicas.observe(pool.online_replicas(), now);
         }
         let mut args = self.bookmark.args();
-        args.extend([time_arg(now), time_arg(now + MAX_POSTPONEMENT), arg(u8::from(replicas.is_remembered()))]);
+        args.extend([
+            time_arg(now),
+            time_arg(now + MAX_POSTPONEMENT),
+            replicas.news().map_or_else(|| arg(""), |news| arg(u8::from(news))),
+        ]);
 
         let (reply, reads) = Reads::track(Box::pin(self.primaries.run::<Reply>(&scripts::POLL, keys, args))).await;
         let (count, last_access, rolled_back_at, access_lost, remembered, record, entries, due, journaled) =
             // A full Redis can refuse the poll, and still have commits for the journal.
             reply.inspect_err(|_| self.polled_journal_count.send_modify(|_| ()))?;
         self.polled_journal_count.send_if_modified(|known| std::mem::replace(known, journaled) != journaled);
-        replicas.remember_if(remembered == Some(1));
+        replicas.follow(remembered == Some(1));
         let rollback = self.bookmark.judge(pool, rolled_back_at, access_lost);
 
         let position = Position::parse(count, last_access.as_deref());

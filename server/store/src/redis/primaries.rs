@@ -1,8 +1,9 @@
 //! Sends commands and scripts to the primaries, and waits for their replicas.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
-use fred::interfaces::{KeysInterface as _, LuaInterface as _};
+use fred::interfaces::{HashesInterface as _, KeysInterface as _, LuaInterface as _};
 use fred::prelude::{FredResult, FromValue, Value};
 use fred::types::scripts::Script;
 use fred::util::redis_keyslot;
@@ -12,7 +13,7 @@ use postern_core::port::Durability;
 
 use super::client::Client;
 use super::connections::Pool;
-use super::errors::to_store_error;
+use super::errors::{to_store_error, unless_refused};
 use super::keys::{KeyNames, data_slot};
 use super::replicas::Replicas;
 use super::replication::Reads;
@@ -25,6 +26,8 @@ pub(crate) struct Primaries {
     pub(super) router: Router,
     pub(super) names: KeyNames,
     pub(super) replicas: Arc<Replicas>,
+    /// The value of `redis.durable`.
+    pub(super) is_durable: bool,
 }
 
 /// The acknowledgement that a command waits for before it counts as done.
@@ -47,6 +50,25 @@ impl From<Durability> for Ack {
 }
 
 impl Primaries {
+    /// Reads what the store remembers about its replicas, and finds out whether Redis can wait for them.
+    pub(crate) async fn load_replicas(&self) -> Result<()> {
+        let Self { replicas, router, names, .. } = self;
+        let counter = &names.commit_counter();
+
+        let read = |client: Client| async move { client.hget(counter, "replicas").await };
+        let remembered: Option<Option<u8>> = unless_refused(self.send(counter, Ack::Primary, read).await)?;
+        replicas.has_served.store(remembered.flatten().is_some(), Ordering::Relaxed);
+        replicas.follow(remembered.flatten() == Some(1));
+        replicas.remember_if(router.data_pool().is_some_and(|pool| pool.online_replicas() > 1));
+
+        if replicas.configured.is_none() {
+            let wait = |client: Client| async move { client.command("WAIT", vec![0.into(), 1.into()]).await };
+            let reply: Option<Value> = unless_refused(self.send(counter, Ack::Primary, wait).await)?;
+            replicas.lacks_wait.store(reply.is_none(), Ordering::Relaxed);
+        }
+        Ok(())
+    }
+
     /// Returns how many replicas must confirm a write to `key` through `pool`.
     pub(super) fn wait_replicas(&self, pool: &Pool, key: &str) -> u32 {
         // Only the replicas of the records are remembered. The other primaries of a cluster may never have had any.

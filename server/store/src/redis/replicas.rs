@@ -2,7 +2,8 @@
 //!
 //! Unless `redis.wait_replicas` is set, a write waits for one replica while any is online. That alone would stop
 //! waiting just when it matters, because a primary that is cut off from its replicas sees none. The store therefore
-//! *remembers* that it has replicas, in the field `replicas` of the commit counter, which no backup contains.
+//! *remembers* that it has replicas, in the field `replicas` of the commit counter, which no backup contains. An
+//! instance with `redis.wait_replicas = 0` clears that memory.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
@@ -10,14 +11,9 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use postern_core::model::Timestamp;
 
-use super::node::NodeInfo;
-
 /// How long a single replica must be online before it is remembered. One that leaves sooner may have been a tool that
 /// copied the data. Two replicas are remembered at once.
 const REMEMBER_AFTER: Duration = Duration::from_mins(10);
-
-const FORGETS: &str = "it has neither an append-only file nor a replica, so a crash would make used codes and revoked \
-    access work again; run `redis-cli config set appendonly yes`, and put `appendonly yes` into redis.conf";
 
 /// What one process knows about the replicas of its Redis.
 #[derive(Debug, Default)]
@@ -26,6 +22,8 @@ pub(super) struct Replicas {
     pub configured: Option<u32>,
     pub lacks_wait: AtomicBool,
     is_remembered: AtomicBool,
+    /// Whether the store had that memory at the last poll.
+    is_stored: AtomicBool,
     /// Whether a portal has served this store since Postern began to wait for replicas by default.
     pub has_served: AtomicBool,
     pub needs_persistence: AtomicBool,
@@ -44,7 +42,7 @@ impl Replicas {
     }
 
     pub fn is_remembered(&self) -> bool {
-        self.is_remembered.load(Ordering::Relaxed)
+        self.is_remembered.load(Ordering::Relaxed) && self.configured != Some(0)
     }
 
     pub fn remember_if(&self, condition: bool) {
@@ -58,9 +56,19 @@ impl Replicas {
         self.remember_if(online > 1 || since.is_some_and(|since| since.until(now) >= REMEMBER_AFTER));
     }
 
-    /// Fails if a primary has no persistence.
-    pub fn check_persistence(&self, nodes: &[NodeInfo]) -> Result<(), &'static str> {
-        if !self.is_remembered() && nodes.iter().any(NodeInfo::has_only_copy_in_memory) { Err(FORGETS) } else { Ok(()) }
+    /// Returns the value that a poll must write to the store's memory, if any.
+    pub fn news(&self) -> Option<bool> {
+        if self.configured == Some(0) {
+            return Some(false);
+        }
+        (self.is_remembered() && !self.is_stored.load(Ordering::Relaxed)).then_some(true)
+    }
+
+    /// Follows the store's memory, which another instance may have set or cleared.
+    pub fn follow(&self, is_stored: bool) {
+        if self.is_stored.swap(is_stored, Ordering::Relaxed) != is_stored {
+            self.is_remembered.store(is_stored, Ordering::Relaxed);
+        }
     }
 }
 

@@ -134,7 +134,7 @@ impl SelfTest {
     fn new(portal: &RedisStore) -> Result<Self> {
         let names = KeyNames::new(&format!("{}self-test:{:016x}:", portal.names.prefix(), random()?));
         let replicas = Arc::new(Replicas::new(Some(0)));
-        let primaries = Primaries { router: portal.primaries.router.clone(), names, replicas };
+        let primaries = Primaries { names, replicas, ..portal.primaries.clone() };
         let store = RedisStore::new(primaries, Bookmark::new(0));
         store.set_fence(&Key::new(PORTAL_SLOT, "fence"), VALUE.to_vec());
 

@@ -48,6 +48,7 @@ impl Redis {
         for node in &nodes {
             // A portal needs this setting. With it from the start, Redis would ignore the dump.
             assert_eq!(node.cli(&["config", "set", "appendonly", "yes"]), "OK");
+            assert_eq!(node.cli(&["config", "set", "appendfsync", "always"]), "OK");
         }
         Self { nodes, _files: files }
     }

@@ -67,18 +67,24 @@ mod slow {
         remove_replicas(&postern, replicas);
         assert_eq!(user.verify().await.status, 503);
         let error = postern.accounts(&["disable", ADA]).expect_err("no replica has the change");
-        assert!(error.contains("set redis.wait_replicas to 0"), "{error}");
+        assert!(error.contains("once with redis.wait_replicas = 0"), "{error}");
 
         postern.process.kill();
         postern.process.start_again();
         let (status, reason) = readiness(&postern).await;
-        assert!(status == 503 && reason.contains("set redis.wait_replicas to 0"), "{status}: {reason}");
+        assert!(status == 503 && reason.contains("once with redis.wait_replicas = 0"), "{status}: {reason}");
 
         postern.process.kill();
         postern.process.set(WAIT_REPLICAS, "0");
         postern.process.start_again();
         assert_eq!(readiness(&postern).await.0, 200);
         postern.accounts(&["disable", ADA]).expect("the setting wins");
+
+        await_memory(&postern, false);
+        postern.process.kill();
+        postern.process.set(WAIT_REPLICAS, "");
+        postern.process.start_again();
+        assert_eq!(readiness(&postern).await.0, 200, "the setting can be removed again");
     }
 
     #[tokio::test]
@@ -121,11 +127,13 @@ mod slow {
     #[tokio::test]
     async fn public_portal_refuses_a_stock_redis_but_revokes_and_backs_up_on_it() {
         let mut postern = public(Postern::redis().with_account().await);
-        assert_refused(&postern, &[], "config set appendonly yes");
+        assert_refused(&postern, &[&["upgrade"]], "would empty Redis");
         postern.accounts(&["disable", ADA]).expect("revoking works on any Redis");
         assert_eq!(postern.run(&["backup", "."], &[], &[]).0, 0);
 
         assert_eq!(primary(&postern).cli(&["config", "set", "appendonly", "yes"]), "OK");
+        assert_refused(&postern, &[&["upgrade"]], "its appendfsync is not always");
+        assert_eq!(primary(&postern).cli(&["config", "set", "appendfsync", "always"]), "OK");
         postern.process.start_again();
         assert!(!postern.process.doctor().has_problem(Check::Store));
 
@@ -135,23 +143,59 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn public_portal_restarts_without_an_append_only_file_if_replicas_are_remembered() {
+    async fn replicas_allow_a_later_sync_but_do_not_replace_the_append_only_file() {
         let postern = public(Postern::redis());
         let replicas = add_replicas(&postern, 2);
+        assert_refused(&postern, &[], "it has no append-only file");
+
+        assert_eq!(primary(&postern).cli(&["config", "set", "appendonly", "yes"]), "OK");
         let mut postern = postern.running();
         until("the replicas acknowledge", async || readiness(&postern).await.0 == 200).await;
         await_memory(&postern, true);
 
         postern.process.stop();
         remove_replicas(&postern, replicas);
-        postern.process.set(WAIT_REPLICAS, "0");
         postern.process.start_again();
+        assert!(readiness(&postern).await.1.contains("replica"), "remembered replicas count at the start");
+    }
+
+    #[tokio::test]
+    async fn provider_that_forbids_config_needs_only_the_operator_s_word() {
+        for (append_only, starts) in [("no", false), ("yes", true)] {
+            let redis = RedisServer::start_with(&["--rename-command", "CONFIG", "", "--appendonly", append_only]);
+            let mut postern = public(Postern::without_store());
+            postern.process.set("POSTERN_REDIS_URL", &redis.url());
+
+            let (status, output) = postern.run(&["check-config", "--connect"], &[], &[]);
+            assert_eq!(!output.contains("store: FAILED"), starts, "{status}: {output}");
+            assert!(format!("{:?}", postern.process.doctor()).contains("redis.durable = true"));
+
+            postern.process.set("POSTERN_REDIS_DURABLE", "true");
+            let postern = postern.running();
+            assert_eq!(readiness(&postern).await.0, 200);
+            assert!(!format!("{:?}", postern.process.doctor()).contains("append"));
+        }
+    }
+
+    #[tokio::test]
+    async fn append_only_file_that_was_never_written_turns_only_doctor_red() {
+        let postern = Postern::redis().with_account().await.running();
+        let redis = primary(&postern);
+        // The delay keeps the rewrite running until it is killed.
+        for (name, value) in [("rdb-key-save-delay", "10000000"), ("appendonly", "yes")] {
+            assert_eq!(redis.cli(&["config", "set", name, value]), "OK");
+        }
+        let kill = || std::process::Command::new("pkill").args(["-KILL", "-P", &redis.pid().to_string()]).status();
+        block_until(|| kill().is_ok() && redis.cli(&["info", "persistence"]).contains("bgrewrite_status:err"));
+
+        assert!(postern.process.doctor().has_problem(Check::Store));
         assert_eq!(readiness(&postern).await.0, 200);
     }
 
     #[tokio::test]
     async fn first_start_and_upgrade_ask_for_a_value_with_exactly_one_replica() {
         let mut postern = public(Postern::redis().with_account().await);
+        assert_eq!(primary(&postern).cli(&["config", "set", "appendonly", "yes"]), "OK");
         let _replicas = add_replicas(&postern, 1);
         assert_refused(&postern, &[&["upgrade"]], "exactly one replica");
 
@@ -170,7 +214,15 @@ mod slow {
     #[tokio::test]
     async fn start_and_upgrade_ask_for_a_value_if_redis_cannot_wait_or_hides_its_replicas() {
         for (command, reason) in [("WAIT", "lacks the command WAIT"), ("INFO", "does not report its replicas")] {
-            let redis = RedisServer::start_with(&["--rename-command", command, "", "--appendonly", "yes"]);
+            let redis = RedisServer::start_with(&[
+                "--rename-command",
+                command,
+                "",
+                "--appendonly",
+                "yes",
+                "--appendfsync",
+                "always",
+            ]);
             let mut postern = Postern::without_store();
             postern.process.set("POSTERN_REDIS_URL", &redis.url());
             let replica = RedisServer::start_replica_of(&redis);

@@ -2,8 +2,8 @@
 -- `rollback.rs`).
 --
 -- KEYS: the commit counter; a record; an index; the journal's hash; the job schedules.
--- ARGV: the caller's bookmark; its confirmed value; its latest access change; now; the latest valid due time; 1 if the
--- caller remembers replicas, and otherwise 0.
+-- ARGV: the caller's bookmark; its confirmed value; its latest access change; now; the latest valid due time; 1 to
+-- remember replicas, 0 to forget them, or ''.
 --
 -- Returns the number of commits; the counter's fields `last-access`, `rolled-back-at`, `access-lost` and `replicas`;
 -- the record or false; the size of the index; for each schedule, 1 if a job is due and otherwise 0; and the count of
@@ -20,9 +20,10 @@ for i = 5, #KEYS do
 end
 
 local fields = redis.call('HMGET', counter, 'last-access', 'rolled-back-at', 'access-lost', 'replicas')
-if fields[4] ~= '1' and fields[4] ~= ARGV[6] then
-  -- If Redis refuses writes, the next poll tries again.
-  redis.pcall('HSET', counter, 'replicas', ARGV[6])
+local replicas = ARGV[6] ~= '' and ARGV[6] or fields[4] or '0'
+-- If Redis refuses writes, the next poll tries again.
+if replicas ~= fields[4] and type(redis.pcall('HSET', counter, 'replicas', replicas)) == 'number' then
+  fields[4] = replicas
 end
 
 local record, entries = redis.call('GET', KEYS[2]), redis.call('ZCARD', KEYS[3])
