@@ -72,6 +72,6 @@ impl TestApp {
 
     pub async fn remove_entries(&self, hash: &str, texts: &[&str]) -> usize {
         let secrets: Vec<_> = texts.iter().map(|text| blob(text)).collect();
-        self.vaults.remove(&user(hash), &secrets).await.or_refusal().expect("a valid response")
+        self.vaults.remove(&user(hash), network(1), &secrets).await.or_refusal().expect("a valid response")
     }
 }

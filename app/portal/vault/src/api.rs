@@ -12,7 +12,7 @@ use postern_web::api::prelude::*;
 
 use super::entry::{self, Changes, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, UserHash};
 use super::error::{Result, VaultRefusal};
-use super::problems::{self, VaultChange, VaultRead, VaultReplace, VaultRoute, VaultWrite};
+use super::problems::{self, VaultChange, VaultRead, VaultRemove, VaultReplace, VaultRoute, VaultWrite};
 use super::service::{Listing, Vaults};
 
 const TAG: Tag = Tag {
@@ -163,7 +163,7 @@ struct Added {
 /// An entry is identified by its `enc_secret`. If the vault already has that entry, only the entry's name is updated,
 /// and leaving the name out clears it. If the request contains the same entry more than once, the last name is used.
 ///
-/// A vault holds at most 1,000 entries. Each IP network can create 10 vaults an hour, and add 16 MiB of entries a day.
+/// A vault holds at most 1,000 entries. Each IP network can create 10 vaults an hour, and write 16 MiB a day.
 #[utoipa::path(
     post,
     path = "/api/v1/vault/totps",
@@ -314,7 +314,7 @@ struct Removed {
     ),
     responses(
         (status = OK, description = "How many entries were removed.", body = Removed),
-        ErrorResponses<(ApiRoute, StateChange, JsonBody, LargeBody, BoundedInput)>,
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, LargeBody, BoundedInput, VaultRemove)>,
     ),
 )]
 async fn remove(
@@ -323,7 +323,7 @@ async fn remove(
     Json(body): Json<NewEntries>,
 ) -> ApiResult<Json<Removed>> {
     let secrets: Vec<_> = parse_entries(body.totps)?.into_iter().map(|entry| entry.enc_secret).collect();
-    let deleted = vaults.remove(&request.user, &secrets).await?;
+    let deleted = vaults.remove(&request.user, request.network, &secrets).await?;
     Ok(Json(Removed { deleted }))
 }
 

@@ -35,8 +35,9 @@ pub enum VaultRefusal {
         /// When the rate limit allows the next request.
         until: Timestamp,
     },
-    /// The client's network has added about 16 MiB to vaults within a day.
-    #[error("this network has reached its daily limit of vault storage")]
+    /// The client's network has written about 16 MiB to vaults within a day, and the vault has no allowance of its own
+    /// left for this write.
+    #[error("this network has reached its daily limit of vault writes")]
     GrowthLimitExceeded {
         /// When the rate limit allows the next request.
         until: Timestamp,

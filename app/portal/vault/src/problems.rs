@@ -12,7 +12,7 @@ problem_kinds! {
     TOO_MANY_VAULTS: TOO_MANY_REQUESTS "too-many-vaults" "Too many new vaults"
         "This network has reached its limit of 10 new vaults an hour. Try again later." retryable;
     VAULT_GROWTH: TOO_MANY_REQUESTS "vault-growth" "Vault upload limit reached"
-        "This network has reached its limit of 16 MiB of new vault data a day. Try again later." retryable;
+        "This network has reached its limit of 16 MiB of vault writes a day. Try again later." retryable;
     VAULTS_FULL: INSUFFICIENT_STORAGE "vaults-full" "Storage quota exceeded" "The storage for all vaults is full.";
 }
 
@@ -21,5 +21,6 @@ refusal_sets! {
     VaultRead: NO_VAULT;
     VaultWrite: ACCOUNT_REQUIRED, TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, VAULTS_FULL;
     VaultChange: VAULT_CHANGED, ENTRY_GONE;
+    VaultRemove: VAULT_GROWTH;
     VaultReplace: ENTRY_GONE, VAULT_GROWTH, VAULTS_FULL;
 }

@@ -113,6 +113,11 @@ impl Contents {
         self.0.iter().flat_map(|page| &page.entries).map(Entry::usage).sum()
     }
 
+    /// Returns how many bytes of entries the next save writes.
+    pub fn unsaved_bytes(&self) -> u64 {
+        self.0.iter().filter(|page| page.number.is_none()).map(Page::bytes).sum::<usize>() as u64
+    }
+
     /// Maps each entry's ciphertext to its storage page index and offset.
     fn positions(&self) -> HashMap<&str, (usize, usize)> {
         let pages = self.0.iter().enumerate();

@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_core::engine::{InternalError, none_if_refused};
 use postern_core::metrics::best_effort;
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::Window;
+use postern_core::port::{Count, Key, Window};
 use postern_identity::schedule::Schedule;
 use postern_identity::{Backend, unused_cutoff};
 
@@ -22,14 +22,19 @@ const DEFAULT_MAX_BYTES: u64 = 512 << 20;
 /// Per-network rate limit on vault creation.
 const NEW_VAULT_LIMIT: Window = Window::new(10, Duration::from_hours(1));
 
-/// The unit in which [`GROWTH_LIMIT`] counts the data added to vaults: 256 KiB. The size of each write is randomly
-/// rounded up or down to whole units, so that the count is right on average. Most small writes round to zero, and then
-/// need no counter update.
-const GROWTH_UNIT_BYTES: u64 = 256 << 10;
+/// Limits the bytes that are written in a day, because the journal keeps every write. It counts in units of one of the
+/// two sizes below. The size of each write is randomly rounded up or down to whole units, so that the count is right on
+/// average. Most small writes round to zero, and then need no counter update.
+const WRITE_LIMIT: Window = Window::new(64, Duration::from_hours(24));
 
-/// Limits how much data one IP network can add to vaults: 16 MiB a day, which is about three full vaults. Deleting
-/// entries does not restore this allowance.
-const GROWTH_LIMIT: Window = Window::new(64, Duration::from_hours(24));
+/// One IP network can write 16 MiB a day, which is about three full vaults.
+const NETWORK_UNIT_BYTES: u64 = 256 << 10;
+
+/// After that, each vault can still write 1 MiB a day if it does not grow, so that neighbours cannot freeze it.
+const VAULT_UNIT_BYTES: u64 = 16 << 10;
+
+/// What a write takes in the journal in addition to the entries.
+const WRITE_OVERHEAD_BYTES: u64 = 512;
 
 /// Minimum interval between updates of a vault's `last_used_at`.
 const TOUCH_INTERVAL: Duration = Duration::from_hours(24);
@@ -183,7 +188,9 @@ impl Vaults {
                 self.count_new_vault(network, tx.now).await?;
                 is_counted = true;
             }
-            self.count_growth(network, &vault, &mut charged, tx.now).await?;
+            if has_changed {
+                self.count_write(network, &keys, &vault, &mut charged, tx.now).await?;
+            }
 
             if self.repository.save(&mut tx, &keys, &mut vault).await?.is_done() {
                 if is_new {
@@ -199,7 +206,7 @@ impl Vaults {
     ///
     /// # Errors
     ///
-    /// Fails if the entry no longer exists, or the storage quota or per-network growth limit is exceeded.
+    /// Fails if the entry no longer exists, or the storage quota or the limit on writes is exceeded.
     pub async fn replace(&self, user: &UserHash, network: Network, replacement: &Replacement) -> Result<Entry> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
         let mut charged = 0;
@@ -207,7 +214,7 @@ impl Vaults {
         loop {
             let mut vault = self.repository.load(&mut tx, &keys).await?.ok_or(VaultRefusal::EntryGone)?;
             let entry = vault.contents.replace(replacement).ok_or(VaultRefusal::EntryGone)?;
-            self.count_growth(network, &vault, &mut charged, tx.now).await?;
+            self.count_write(network, &keys, &vault, &mut charged, tx.now).await?;
             if self.repository.save(&mut tx, &keys, &mut vault).await?.is_done() {
                 return Ok(entry);
             }
@@ -218,14 +225,19 @@ impl Vaults {
     ///
     /// # Errors
     ///
-    /// Fails if the vault's stored records are unreadable.
-    pub async fn remove(&self, user: &UserHash, secrets: &[EncSecret]) -> Result<usize> {
+    /// Fails if the vault's stored records are unreadable, or the limit on writes is exceeded.
+    pub async fn remove(&self, user: &UserHash, network: Network, secrets: &[EncSecret]) -> Result<usize> {
         let keys = VaultKeys::new(&self.backend.lookup, user);
+        let mut charged = 0;
         let mut tx = self.backend.begin();
         loop {
             let Some(mut vault) = self.repository.load(&mut tx, &keys).await? else { return Ok(0) };
             let removed = vault.contents.remove(secrets);
-            if removed == 0 || self.repository.save(&mut tx, &keys, &mut vault).await?.is_done() {
+            if removed == 0 {
+                return Ok(0);
+            }
+            self.count_write(network, &keys, &vault, &mut charged, tx.now).await?;
+            if self.repository.save(&mut tx, &keys, &mut vault).await?.is_done() {
                 return Ok(removed);
             }
         }
@@ -251,22 +263,54 @@ impl Vaults {
         Ok(())
     }
 
-    /// Counts the bytes added to the vault against the network's daily limit. `charged` holds the bytes already
-    /// counted, so that a retried transaction does not count them twice.
-    async fn count_growth(&self, network: Network, vault: &Vault, charged: &mut u64, now: Timestamp) -> Result<()> {
-        let bytes = vault.contents.usage().saturating_sub(vault.original.usage).saturating_sub(*charged);
-        if bytes == 0 {
+    /// Counts the bytes that saving the vault writes against the network's daily limit, or else against the vault's
+    /// own. `charged` holds the bytes already counted, so that a retried transaction does not count them twice.
+    async fn count_write(
+        &self,
+        network: Network,
+        keys: &VaultKeys,
+        vault: &Vault,
+        charged: &mut u64,
+        now: Timestamp,
+    ) -> Result<()> {
+        let growth = vault.contents.usage().saturating_sub(vault.original.usage);
+        let bytes = growth.max(vault.contents.unsaved_bytes() + WRITE_OVERHEAD_BYTES).saturating_sub(*charged);
+        if bytes == 0 || vault.contents.len() == 0 {
             return Ok(());
         }
         *charged += bytes;
-        if let Some(until) = self.backend.network_limited_until(network, "vault-growth", &GROWTH_LIMIT, now).await? {
-            return Err(VaultRefusal::GrowthLimitExceeded { until }.into());
+
+        let shared = self.backend.network_windows(network, "vault-growth", WRITE_LIMIT).collect::<Vec<_>>();
+        let Some(until) = self.count_bytes(&shared, bytes, NETWORK_UNIT_BYTES, now).await? else { return Ok(()) };
+
+        let own = [(keys.own_writes(), WRITE_LIMIT)];
+        let has_own_limit = growth == 0 && bytes <= VAULT_UNIT_BYTES * u64::from(WRITE_LIMIT.limit);
+        if has_own_limit && self.count_bytes(&own, bytes, VAULT_UNIT_BYTES, now).await?.is_none() {
+            return Ok(());
         }
-        for _ in 0..growth_units(bytes, random(&*self.backend.entropy)) {
-            let count = self.backend.count_by_network(network, "vault-growth", &GROWTH_LIMIT, now).await?;
-            count.or_refuse(|until| VaultRefusal::GrowthLimitExceeded { until })?;
+        Err(VaultRefusal::GrowthLimitExceeded { until }.into())
+    }
+
+    /// Counts `bytes` against each of the `limits`. If one is used up, returns until when.
+    async fn count_bytes(
+        &self,
+        limits: &[(Key, Window)],
+        bytes: u64,
+        unit: u64,
+        now: Timestamp,
+    ) -> Result<Option<Timestamp>, InternalError> {
+        let units = whole_units(bytes, unit, random(&*self.backend.entropy));
+        for (key, window) in limits {
+            if let Some(until) = self.backend.limited_until(key, window, now).await? {
+                return Ok(Some(until));
+            }
+            for _ in 0..units {
+                if let Count::Over(until) = self.backend.count(key, window, now).await? {
+                    return Ok(Some(until));
+                }
+            }
         }
-        Ok(())
+        Ok(None)
     }
 }
 
@@ -282,11 +326,10 @@ pub async fn sweep_vaults(vaults: Vaults) {
     }
 }
 
-/// Converts `bytes` to units of [`GROWTH_UNIT_BYTES`]. Rounds up with a probability proportional to the remainder, so
-/// the result is exact on average.
-const fn growth_units(bytes: u64, random: u64) -> u64 {
-    let rest = bytes % GROWTH_UNIT_BYTES;
-    bytes / GROWTH_UNIT_BYTES + if random % GROWTH_UNIT_BYTES < rest { 1 } else { 0 }
+/// Converts `bytes` to units. Rounds up with a probability proportional to the remainder, so the result is exact on
+/// average.
+const fn whole_units(bytes: u64, unit: u64, random: u64) -> u64 {
+    bytes / unit + if random % unit < bytes % unit { 1 } else { 0 }
 }
 
 #[cfg(test)]
@@ -296,9 +339,10 @@ mod tests {
     #[test]
     fn randomly_rounded_byte_counts_are_exact_on_average() {
         for bytes in
-            [1, 512, GROWTH_UNIT_BYTES - 1, GROWTH_UNIT_BYTES, 3 * GROWTH_UNIT_BYTES + 512, 17 * GROWTH_UNIT_BYTES]
+            [1, 512, NETWORK_UNIT_BYTES - 1, NETWORK_UNIT_BYTES, 3 * NETWORK_UNIT_BYTES + 512, 17 * NETWORK_UNIT_BYTES]
         {
-            let charged: u64 = (0..GROWTH_UNIT_BYTES).map(|random| growth_units(bytes, random)).sum();
+            let charged: u64 =
+                (0..NETWORK_UNIT_BYTES).map(|random| whole_units(bytes, NETWORK_UNIT_BYTES, random)).sum();
 
             assert_eq!(charged, bytes);
         }

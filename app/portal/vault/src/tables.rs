@@ -40,6 +40,11 @@ impl VaultKeys {
         RecordKey::new(&self.slot, VAULT, MAX_RECORD_BYTES)
     }
 
+    /// Returns the store key that counts what the vault has written beyond its network's limit.
+    pub fn own_writes(&self) -> Key {
+        Key::new(&self.slot, "own-writes")
+    }
+
     /// Returns the store key of a page: a record that holds some of a large vault's entries.
     pub fn page(&self, number: PageNumber) -> RecordKey<Vec<Entry>> {
         RecordKey::new(&self.slot, format_args!("{VAULT}/{number:016x}"), MAX_RECORD_BYTES)

@@ -1,4 +1,4 @@
-//! The daily limit on vault growth per network.
+//! The daily limits on what is written to vaults.
 
 use std::time::Duration;
 
@@ -40,6 +40,26 @@ async fn entry_can_be_edited_but_not_enlarged_once_the_daily_limit_on_new_data_i
     let refusal = exhaust_limit(&app).await;
     assert_eq!(app.replace_entry("small", "0", &"y".repeat(4_096), None).await, Err(refusal));
     assert_eq!(app.replace_entry("small", "0", "zero", None).await, Ok("zero".to_owned()));
+}
+
+#[tokio::test]
+async fn edits_count_against_the_network_and_then_against_the_vault() {
+    let app = TestApp::open().await;
+    add(&app, "a", 1, 15).await.expect("within the budget");
+    app.add_entries("a", &["0"]).await;
+    app.add_entries("neighbour", &["0"]).await;
+
+    // Each edit writes 60 KiB, so 17 MiB are about 290 edits.
+    let edit = async |number: usize| app.replace_entry("a", &number.to_string(), &(number + 1).to_string(), None).await;
+    let mut edits = 0;
+    while edits < 1_000 && edit(edits).await.is_ok() {
+        edits += 1;
+    }
+
+    assert!((190..400).contains(&edits), "{edits} edits");
+    assert_eq!(app.replace_entry("neighbour", "0", "1", None).await, Ok("1".to_owned()));
+    app.advance(DAY);
+    assert!(edit(edits).await.is_ok());
 }
 
 mod slow {
