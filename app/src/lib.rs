@@ -16,7 +16,7 @@ use std::sync::Arc;
 use postern_admin::Admin;
 use postern_admin::upkeep::Upkeep;
 use postern_applications::{Monitor, Registry};
-use postern_backup::{Maintenance, OpenError, StoreIdentity, open_store};
+use postern_backup::Backups;
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::FactorLevel;
 use postern_core::port::StoreError;
@@ -27,6 +27,7 @@ use postern_identity::email::EmailQueue;
 use postern_identity::factor_method::FactorMethod;
 use postern_identity::hardware_tokens::HardwareTokens;
 use postern_identity::{AccountDeletion, Adapters, ApiKeys, Backend, IdentityServices, Settings};
+use postern_maintenance::{Maintenance, OpenError, Recount, StoreIdentity, open_store};
 use postern_mfa_api::MfaApi;
 use postern_self_service::{Accounts, Reports};
 use postern_sign_in::SignIn;
@@ -61,6 +62,7 @@ pub struct Services {
     pub admin: Admin,
     pub upkeep: Upkeep,
     pub maintenance: Maintenance,
+    pub backups: Backups,
     pub mfa_api: MfaApi,
     /// The registry of applications. At first it holds only the applications in the store. The server then
     /// [declares](Registry::declare) the applications from its configuration.
@@ -122,10 +124,18 @@ impl Services {
             api_keys: api_keys.clone(),
         };
         let admin = Admin::new(&identity, registry.clone(), monitor.clone(), grants.clone(), deletion.clone());
+        let organisation = Organisation::new(&identity, &admin, &grants, &store_identity, &methods);
+        let counted = mfa_api.clone();
+        let recount: Recount = Arc::new(move || {
+            let mfa_api = counted.clone();
+            Box::pin(async move { mfa_api.recount_users().await })
+        });
+        let maintenance = Maintenance::new(&identity, hardware_tokens.clone(), recount, store_identity);
 
         Self {
-            organisation: Organisation::new(&identity, &admin, &grants, &store_identity, &methods),
-            maintenance: Maintenance::new(&identity, hardware_tokens.clone(), store_identity),
+            organisation,
+            backups: Backups::new(&identity, maintenance.clone()),
+            maintenance,
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(&identity),
             hotp: HotpService::new(&identity),

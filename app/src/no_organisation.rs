@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use postern_admin::Admin;
 use postern_applications::{Monitor, Registry};
-use postern_backup::StoreIdentity;
 use postern_identity::factor_method::FactorMethod;
 use postern_identity::{IdentityServices, SessionsOnly};
+use postern_maintenance::StoreIdentity;
 
 /// This build has no services for an organisation.
 pub struct Organisation;

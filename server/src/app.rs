@@ -1,4 +1,4 @@
-//! The composition root: chooses the adapters, opens the services, and runs the listeners and background tasks.
+//! Assembles a portal from its services, routes and background tasks, and runs it.
 
 use std::io::{self, IsTerminal as _};
 use std::net::SocketAddr;
@@ -7,71 +7,39 @@ use std::time::Duration;
 
 use anyhow::{Result, bail};
 use axum::Router;
-use axum::middleware::map_response;
-use axum::response::Response;
 use futures::FutureExt as _;
-use postern_admin::checks::CheckReport;
-use postern_admin::status_api::{AdminState, BackupStatus, Operators, Process};
-use postern_admin::{AdminAuthenticator, LogFilters, StatusCredentials};
+use postern_admin::status_api::{AdminState, Operators, Process};
+use postern_admin::{AdminAuthenticator, StatusCredentials};
 use postern_app::Services;
-use postern_backup::{Purpose, Timekeeper};
-use postern_backup_files::{BackupDirectory, BackupHealth, BackupSchedule, BackupSource};
+use postern_backup_files::{BackupHealth, BackupSchedule, BackupSource};
 use postern_checks::{Checker, Serving};
-use postern_cli::CommandServices;
-use postern_config::{AdminCredentials, CertificateSource, Config, Mail};
+use postern_config::{AdminCredentials, Config, Mail};
 use postern_core::metrics::best_effort;
-use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus};
-use postern_core::seal::MasterBytes;
-use postern_edge::headers;
+use postern_core::port::Store;
 use postern_edge::health::{Health, StoreHealth};
-use postern_identity::Adapters;
 use postern_identity::email::HeldEmails;
-use postern_listener::acme::{self, AcmeClient};
-use postern_listener::{
-    CertificateResolver, Certificates, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind,
-};
+use postern_listener::{CertificateResolver, ConnectionCaps, Listener, TrustedProxies};
 use postern_mail::{DueLanes, Hold, MailHealth, Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
+use postern_maintenance::{Purpose, Timekeeper};
 use postern_platform::telemetry::{Logger, metrics};
-use postern_platform::workers::Workers;
-use postern_platform::{SystemClock, SystemEntropy};
 use postern_quorum::Streams;
-use postern_sign_in::factors::{self, FactorModule};
 use postern_store::OpenStore;
 use postern_tasks::{Poller, Tasks, audit, clock, upkeep};
-use postern_vault::{VaultRepository, Vaults, sweep_vaults};
+use postern_vault::{Vaults, sweep_vaults};
 use postern_web::session::SessionLoader;
-use postern_web::ui::factor::FactorCatalog;
 use tokio::net::TcpListener;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use crate::access_records::decides_access;
+use crate::listeners::{add_listener, set_up_tls};
+use crate::open::{Platform, command_services, factor_modules, open_services};
 use crate::organisation::{self, Listeners};
+use crate::process::{RunningProcess, follow_log_filter};
 use crate::router::{self, RouterConfig};
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
 const METRICS_CONNECTIONS: ConnectionCaps = ConnectionCaps { total: 32, per_network: 32 };
-const REDIRECT_CONNECTIONS: usize = 256;
-const LOG_FILTER_POLL_INTERVAL: Duration = Duration::from_secs(5);
-
-/// The dependencies that tests replace.
-#[derive(Clone)]
-pub struct Platform {
-    pub clock: Arc<dyn Clock>,
-    pub entropy: Arc<dyn Entropy>,
-    /// `None` when another subscriber writes the logs.
-    pub logger: Option<Logger>,
-    /// Second factors to register in addition to the built-in kinds.
-    pub extra_factors: Vec<Arc<dyn FactorModule>>,
-}
-
-impl Default for Platform {
-    fn default() -> Self {
-        Self { clock: Arc::new(SystemClock), entropy: Arc::new(SystemEntropy), logger: None, extra_factors: Vec::new() }
-    }
-}
 
 /// A portal that is ready to serve.
 pub struct App {
@@ -84,6 +52,7 @@ pub struct App {
     pub(crate) health: Health,
     pub(crate) mail: Arc<ReloadableTransport>,
     pub(crate) process: Arc<dyn Process>,
+    pub(crate) backup: BackupSource,
     backup_health: Arc<BackupHealth>,
     backups: Option<Arc<BackupSchedule>>,
     listener: Listener,
@@ -117,11 +86,10 @@ impl App {
         let due_lanes = Arc::new(DueLanes::default());
         // Without a master key, the inspection has admitted only an empty store, for which this generates one.
         let keys = config.master_keys(&*platform.entropy)?;
-        // A portal that is closed because of a loss may start, since it admits nobody.
-        if !store.has_lost_access_change().await? {
-            postern_cli::check_not_behind(config, &*store.store(), &keys).await?;
-        }
-        let services = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
+        let (services, backup) = open_services(config, &store, &platform, &keys, Arc::clone(&due_lanes)).await?;
+        // A closed portal starts too, but admits nobody.
+        store.check_loss().await?;
+        backup.directory.iter().for_each(|directory| directory.comparison.look_for_instances());
         services.maintenance.claim_store(Purpose::Serve).await?;
         services.maintenance.record_settings().await;
         if is_upgraded {
@@ -163,7 +131,7 @@ impl App {
             backups: Arc::clone(&backup_health),
             certificate: config.tls.is_some().then(|| certificate.clone()),
         };
-        let checker = Arc::new(command_services(config, &services, &store).into_checker(config, Some(serving)));
+        let checker = Arc::new(command_services(&services, backup.clone()).into_checker(Some(serving)));
         tasks.add(Arc::clone(&checker).run_scrubs());
 
         let logger = platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log));
@@ -187,6 +155,7 @@ impl App {
             health,
             mail,
             process,
+            backup,
             backup_health,
             backups: None,
             listener,
@@ -255,7 +224,7 @@ impl App {
     ///
     /// Fails if the journal cannot be started.
     pub async fn start_backups(&mut self, config: &Config) -> Result<()> {
-        let source = backup_source(config, &self.services, &self.store);
+        let source = self.backup.clone();
         let health = Arc::clone(&self.backup_health);
         self.backups = Box::pin(BackupSchedule::start(config.backup.as_ref(), source, health)).await?.map(Arc::new);
         if let Some(backups) = self.backups.clone() {
@@ -350,196 +319,5 @@ impl App {
             tracing::error!(%error, "the last changes could not be backed up");
         }
         Ok(())
-    }
-}
-
-/// Binds an auxiliary listener and adds its task. Returns its local address.
-async fn add_listener(
-    tasks: &mut Tasks,
-    setting: &str,
-    address: SocketAddr,
-    caps: ConnectionCaps,
-    router: Router,
-) -> Result<SocketAddr> {
-    let socket = bind(setting, address).await?;
-    let address = socket.local_addr()?;
-    tasks.add(Listener::auxiliary(caps).serve(socket, router, tasks.shutdown_token()));
-    Ok(address)
-}
-
-async fn set_up_tls(
-    config: &Config,
-    resolver: Arc<CertificateResolver>,
-    services: &Services,
-    tasks: &mut Tasks,
-) -> Result<Option<TlsAcceptor>> {
-    let Some(tls) = &config.tls else { return Ok(None) };
-    let store = Certificates::new(Arc::clone(&services.backend));
-    if let Some(address) = tls.redirect {
-        let add_headers = map_response(async |response: Response| (headers::common(), response));
-        let router = acme::http_router(config.public_origin.clone(), store.clone()).layer(add_headers);
-        let caps = ConnectionCaps::within_descriptor_limit(REDIRECT_CONNECTIONS);
-        add_listener(tasks, "tls.redirect_address", address, caps, router).await?;
-    }
-    tasks.add(Arc::clone(&resolver).watch());
-    let CertificateSource::Acme(settings) = &tls.certificate else { return TlsAcceptor::new(resolver, None).map(Some) };
-    let client = Arc::new(AcmeClient { settings: settings.clone(), store, resolver: Arc::clone(&resolver) });
-    tasks.add(Arc::clone(&client).run());
-    TlsAcceptor::new(resolver, Some(client)).map(Some)
-}
-
-async fn open_services(
-    config: &Config,
-    store: &OpenStore,
-    platform: &Platform,
-    keys: &[MasterBytes],
-    due_lanes: Arc<DueLanes>,
-) -> Result<Arc<Services>> {
-    store.set_fence(&postern_backup::version_key(), postern_backup::current_stamp());
-    store.set_access_records(decides_access);
-
-    let adapters = Adapters {
-        store: store.store(),
-        session_records: store.session_records(Arc::clone(&platform.clock)),
-        clock: Arc::clone(&platform.clock),
-        entropy: Arc::clone(&platform.entropy),
-        blocking_pool: Arc::new(Workers::per_core()?),
-        on_email_queued: Arc::new(move |lane| due_lanes.add(lane)),
-    };
-    let methods = factor_modules(config, platform).methods();
-    let services = Services::open(adapters, keys, config.portal_settings(), methods).await?;
-    organisation::configure(config, &services);
-    Ok(Arc::new(services))
-}
-
-/// Opens the services for a CLI command. Queued emails are left for the server to send.
-///
-/// # Errors
-///
-/// Fails if the store is unavailable or empty, or if the master key is missing or wrong.
-pub async fn open_for_command(config: &Config) -> Result<(Arc<Services>, OpenStore)> {
-    let keys = config.required_master_keys()?;
-    let store = config.store().open().await?;
-    let services = open_services_on_store(config, &store, &keys).await?;
-    // Complete an upgrade or a restore that was interrupted. A failure is only logged, so that it cannot prevent a
-    // backup.
-    best_effort("rebuild", services.maintenance.rebuild_if_needed().await);
-    Ok((services, store))
-}
-
-/// Like [`open_for_command`], but uses an already open store.
-pub(crate) async fn open_services_on_store(
-    config: &Config,
-    store: &OpenStore,
-    keys: &[MasterBytes],
-) -> Result<Arc<Services>> {
-    postern_cli::inspect(config, store, Purpose::Command).await?;
-    if store.is_shared() {
-        postern_cli::close_if_behind(config, store, keys).await?;
-    } else {
-        postern_cli::check_not_behind(config, &*store.store(), keys).await?;
-    }
-    let services = open_services(config, store, &Platform::default(), keys, Arc::default()).await?;
-    // Load the settled time, which protects old data from a wrong clock. A command uses that time, but only a server
-    // advances it.
-    Timekeeper::load(services.backend.clone(), &services.audit).await;
-    services.maintenance.claim_store(Purpose::Command).await?;
-    Ok(services)
-}
-
-/// Returns the services that commands use.
-pub(crate) fn command_services(config: &Config, services: &Services, store: &OpenStore) -> CommandServices {
-    CommandServices {
-        backend: services.backend.clone(),
-        admin: services.admin.clone(),
-        mfa_api: services.mfa_api.clone(),
-        maintenance: services.maintenance.clone(),
-        organisation: organisation::command_services(services),
-        upkeep: services.upkeep.clone(),
-        backup: backup_source(config, services, store),
-        backup_bucket: config.backup.as_ref().and_then(|backup| backup.bucket.clone()),
-    }
-}
-
-fn backup_source(config: &Config, services: &Services, store: &OpenStore) -> BackupSource {
-    let maintenance = services.maintenance.clone();
-    let directory = config
-        .backup
-        .as_ref()
-        .map(|backup| BackupDirectory { path: backup.dir.clone(), maintenance: maintenance.clone() });
-    BackupSource { maintenance, store: store.clone(), vault_pages: VaultRepository::page_keys, directory }
-}
-
-pub(crate) fn factor_modules(config: &Config, platform: &Platform) -> FactorCatalog {
-    factors::built_in(config.totp_skew.into()).with(platform.extra_factors.iter().cloned())
-}
-
-/// Keeps this instance's log filter in step with the other instances. It polls the store, and applies any filter that
-/// an operator has set after `since`.
-async fn follow_log_filter(filters: LogFilters, logger: Logger, mut since: Timestamp) {
-    loop {
-        sleep(LOG_FILTER_POLL_INTERVAL).await;
-        // Ignore store errors, which the health check reports.
-        if let Ok(Some(stored)) = filters.latest().await
-            && since < stored.set_at
-        {
-            since = stored.set_at;
-            if stored.filter != logger.filter() && logger.set_filter(&stored.filter).is_ok() {
-                tracing::warn!(filter = stored.filter, "an operator changed the log filter on another instance");
-            }
-        }
-    }
-}
-
-/// Exposes the health of this process and its log filter to the console and the admin API.
-struct RunningProcess {
-    checker: Arc<Checker>,
-    store: OpenStore,
-    mail: Queue,
-    logger: Logger,
-}
-
-#[async_trait::async_trait]
-impl Process for RunningProcess {
-    async fn run_checks(&self) -> CheckReport {
-        self.checker.run().await
-    }
-
-    async fn scrub(&self) {
-        self.checker.scrub().await;
-    }
-
-    async fn store_status(&self) -> StoreStatus {
-        self.store.status().await
-    }
-
-    async fn store_memory(&self) -> Option<StoreMemory> {
-        self.store.identity_memory().await.ok().flatten()
-    }
-
-    async fn backup_status(&self) -> Option<BackupStatus> {
-        self.checker.backup_status().await
-    }
-
-    fn mail_failure(&self) -> Option<String> {
-        self.mail.health().failure()
-    }
-
-    fn mail_server(&self) -> Option<MailServer> {
-        self.mail.server()
-    }
-
-    fn mailer(&self) -> &dyn Mailer {
-        &self.mail
-    }
-
-    fn log_filter(&self) -> String {
-        self.logger.filter()
-    }
-
-    fn set_log_filter(&self, filter: &str) -> Result<String, String> {
-        let filter = postern_config::log_filter(filter)?;
-        self.logger.set_filter(&filter).map_err(|error| error.to_string())?;
-        Ok(filter)
     }
 }

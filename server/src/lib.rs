@@ -20,11 +20,13 @@
 //!
 //! Tests are in `server/tests` and `end2end`.
 
-mod access_records;
 pub mod app;
+mod listeners;
+pub mod open;
 #[cfg_attr(not(feature = "organisation"), path = "no_organisation.rs")]
 pub mod organisation;
 mod portal;
+mod process;
 pub mod router;
 mod serve;
 

@@ -11,7 +11,7 @@ use postern_platform::telemetry::Logger;
 use postern_store::OpenStore;
 use postern_vault::VaultRepository;
 
-use crate::app::{self, Platform};
+use crate::open::{self, Platform};
 use crate::serve;
 
 /// The portal with all of its features, using the system's clock and random number generator.
@@ -24,18 +24,18 @@ impl Portal for Postern {
     }
 
     async fn open(&self, config: &Config) -> Result<CommandServices> {
-        let (services, store) = app::open_for_command(config).await?;
-        Ok(app::command_services(config, &services, &store))
+        let (services, backup) = open::open_for_command(config).await?;
+        Ok(open::command_services(&services, backup))
     }
 
     async fn open_on_store(&self, config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<CommandServices> {
-        let services = app::open_services_on_store(config, store, keys).await?;
-        Ok(app::command_services(config, &services, store))
+        let (services, backup) = open::open_on_store(config, store, keys).await?;
+        Ok(open::command_services(&services, backup))
     }
 
     fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer> {
         let platform = Platform::default();
-        let methods = app::factor_modules(config, &platform).methods();
+        let methods = open::factor_modules(config, &platform).methods();
         Restorer::new(keys, platform.entropy, &methods, VaultRepository::page_keys, now)
     }
 }

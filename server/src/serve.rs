@@ -20,8 +20,10 @@ use postern_platform::process;
 use postern_platform::telemetry::{self, Logger};
 use postern_store::InstanceLease;
 use tokio::signal::unix::{Signal, SignalKind, signal};
+use tokio::sync::watch;
 
-use crate::app::{App, Platform, command_services};
+use crate::app::App;
+use crate::open::{Platform, command_services};
 use crate::organisation;
 
 pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
@@ -94,12 +96,14 @@ pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     let stop = app.shutdown_token().cancelled_owned();
     let commands = listen_for_commands(
         config,
-        command_services(config, &app.services, &app.store),
+        command_services(&app.services, app.backup.clone()),
         Arc::clone(&app.process),
         stop,
     );
     let store = app.store.store();
-    let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
+    let has_compared = app.backup.directory.as_ref().map(|directory| directory.comparison.is_complete.subscribe());
+    let has_compared = has_compared.unwrap_or_else(|| watch::channel(true).1);
+    let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store, has_compared).await) } else { None };
 
     let address = socket.local_addr()?;
     tracing::info!(%address, origin = config.public_origin.as_str(), demo = config.is_demo(), "ready");

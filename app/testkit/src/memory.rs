@@ -7,9 +7,9 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
-    NewJob, Operation, Order, RecordChange, Reservation, ReservationId, Revision, Scan, Scope, Store, StoreError,
-    StoredValue, Tally, Window, WriteOutcome,
+    Commit, Content, Count, Expect, IndexRange, JOBS_PER_PAGE, JobId, Key, Lane, LastCommits, LeasedJob, LoadedRecord,
+    LogEntry, MAX_POSTPONEMENT, NewJob, Operation, Order, RecordChange, Reservation, ReservationId, Revision, Scan,
+    Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -467,6 +467,20 @@ impl Store for MemoryStore {
             }
         }
         Ok(None)
+    }
+
+    async fn jobs(&self, lane: Lane, page: usize) -> Result<Option<Vec<(JobId, NewJob)>>> {
+        let rows = self.rows()?;
+        let ids = rows.due.iter().filter(|(of, ..)| *of == lane).map(|(_, _, number)| JobId { lane, number: *number });
+        let jobs = ids.skip(page * JOBS_PER_PAGE).take(JOBS_PER_PAGE).map(|id| {
+            let Job { value, due, expires_at, .. } = &rows.jobs[&id];
+            (id, NewJob { lane, value: value.clone(), due: *due, expires_at: *expires_at })
+        });
+        Ok(Some(jobs.collect::<Vec<_>>()).filter(|jobs| !jobs.is_empty()))
+    }
+
+    async fn last_commits(&self) -> Result<LastCommits> {
+        self.rows().map(|_| LastCommits::default())
     }
 
     async fn finish(&self, job: JobId) -> Result<()> {

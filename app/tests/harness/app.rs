@@ -7,12 +7,12 @@ use std::time::Duration;
 
 use postern_app::Services;
 use postern_applications::{Declarations, GateSettings};
-use postern_backup::OpenError;
 use postern_core::model::{Email, Secret, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Lane, Store};
 use postern_core::rules::AllowListEntry;
 use postern_core::seal::MasterBytes;
 use postern_identity::{Adapters, Settings};
+use postern_maintenance::OpenError;
 use postern_quorum::Quorum;
 use postern_sign_in::factors;
 use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};

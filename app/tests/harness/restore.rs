@@ -46,7 +46,7 @@ pub fn scratch() -> Scratch {
 }
 
 pub async fn back_up(portal: &Services, now: Timestamp) -> Backup {
-    let (history, pages) = portal.maintenance.backup().await.expect("a store");
+    let (history, pages) = portal.backups.backup().await.expect("a store");
     let values = pages.try_concat().await.expect("a backup");
     Backup { values, as_of: now, position: history.position, is_move: false }
 }

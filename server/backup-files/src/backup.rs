@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use postern_backup::{BackupSealer, History, Point};
+use postern_backup::BackupSealer;
+use postern_core::engine::{History, Point};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, StoredValue, checkpoints_key};
 

@@ -1,26 +1,37 @@
 //! Uploads backups and journal files to an S3-compatible bucket. Retention is left to the bucket's lifecycle rules.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures::TryStreamExt as _;
 use object_store::aws::{AmazonS3, AmazonS3Builder, AmazonS3ConfigKey, Checksum};
 use object_store::buffered::BufWriter;
 use object_store::path::Path as ObjectPath;
-use object_store::{ClientConfigKey, ObjectStore as _, ObjectStoreExt as _};
+use object_store::{ClientConfigKey, GetOptions, ObjectStore as _, ObjectStoreExt as _};
+use postern_core::engine::History;
 use postern_platform::process::USER_AGENT;
 use postern_platform::telemetry::format_error_chain;
 use tempfile::NamedTempFile;
 use tokio::fs::File;
 use tokio::io::{AsyncSeekExt as _, AsyncWriteExt as _};
+use tokio::time::timeout;
 use url::Url;
 
 use super::files;
+use super::journal::{MARK_LEN, parse_sync_mark};
 
 /// Timeout per S3 request, each of which uploads at most 10 MiB.
 const TIMEOUT: &str = "10 minutes";
+
+/// How long a backup or `postern doctor` waits for the list of the files.
+const LIST_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// How many of the newest backups are compared with the store, and also how many journal files.
+const MAX_COMPARED: usize = 30;
 
 /// Environment variable naming a file that contains the AWS secret access key.
 const SECRET_KEY_FILE: &str = "AWS_SECRET_ACCESS_KEY_FILE";
@@ -94,10 +105,45 @@ impl Bucket {
         last_error.map_or(Ok(upload_count), Err)
     }
 
-    /// Downloads a file from the bucket to a temporary file in `dir`. The file is named like an unfinished backup, so
-    /// that it is cleaned up later if the process is killed.
-    pub(super) async fn download(&self, name: &str, dir: &Path) -> Result<NamedTempFile, BucketError> {
-        let object = self.store.get(&self.dir.clone().join(name)).await;
+    /// Returns the newest journal files and backups that may have commits which `history` lacks. Leaves out those that
+    /// `is_wanted` does not select, and those of which `dir` has a complete copy.
+    pub(super) async fn files_outside<'a>(
+        &self,
+        remote: &'a Listing,
+        history: &History,
+        dir: &Path,
+        is_wanted: impl Fn(&str) -> bool,
+    ) -> Result<Vec<&'a String>, BucketError> {
+        let (mut journals, mut backups): (Vec<_>, Vec<_>) =
+            remote.keys().rev().partition(|name| files::is_journal(Path::new(name)));
+        backups.sort_by_key(|name| Reverse(files::number_in_name(name)));
+        for names in [&mut journals, &mut backups] {
+            names.truncate(MAX_COMPARED);
+            names.retain(|name| is_wanted(name) && dir.join(name).metadata().map_or(0, |it| it.len()) < remote[*name]);
+        }
+
+        let mut names = Vec::new();
+        for name in journals {
+            let end = remote[name].saturating_sub(MARK_LEN.into())..remote[name];
+            let mark = self.store.get_range(&self.dir.clone().join(name.as_str()), end).await;
+            let mark = mark.map_err(|error| BucketError::Download(name.clone(), error))?;
+            names.extend(parse_sync_mark(&mark).is_none_or(|end| !history.contains(end)).then_some(name));
+        }
+        // A backup's name has the start of its checkpoint's id.
+        names.extend(backups.into_iter().filter(|name| !files::is_named_after(name, history)));
+        Ok(names)
+    }
+
+    /// Downloads a file, or its first `length` bytes, to a temporary file in `dir`. The file is named like an
+    /// unfinished backup, so that it is cleaned up later if the process is killed.
+    pub(super) async fn download(
+        &self,
+        name: &str,
+        length: Option<u64>,
+        dir: &Path,
+    ) -> Result<NamedTempFile, BucketError> {
+        let options = GetOptions::new().with_range(length.map(|length| 0..length));
+        let object = self.store.get_opts(&self.dir.clone().join(name), options).await;
         let mut chunks = object.map_err(|error| BucketError::Download(name.to_owned(), error))?.into_stream();
 
         files::create_dir_for_service(dir)?;
@@ -123,7 +169,7 @@ impl Bucket {
         }
 
         match put(Arc::clone(&self.store), target.clone(), &mut file).await {
-            Err(error) if format_error_chain(&error).to_lowercase().contains("checksum") => {
+            Err(error) if may_refuse_checksum(&error) => {
                 file.rewind().await?;
                 put(Arc::new(self.without_checksum.clone().build()?), target, &mut file).await?;
             }
@@ -132,8 +178,12 @@ impl Bucket {
         Ok(true)
     }
 
+    pub(super) async fn list_in_time(&self) -> Result<Listing, BucketError> {
+        timeout(LIST_TIMEOUT, self.list()).await.map_err(io::Error::from)?
+    }
+
     /// Lists Postern's files in the bucket's folder, without those in subfolders.
-    pub(super) async fn list(&self) -> Result<Listing, BucketError> {
+    async fn list(&self) -> Result<Listing, BucketError> {
         let objects = self.store.list_with_delimiter(Some(&self.dir)).await?.objects;
         let sizes = objects.iter().filter_map(|object| Some((object.location.filename()?.to_owned(), object.size)));
         Ok(sizes.filter(|(name, _)| name.starts_with(files::PREFIX)).collect())
@@ -150,6 +200,12 @@ async fn put(store: Arc<AmazonS3>, target: ObjectPath, file: &mut File) -> io::R
     }
     // Do not abort the upload if `shutdown` fails, because the writer must not be used after that call.
     upload.shutdown().await
+}
+
+/// Returns whether the bucket has answered with status 400 or 501. The library tells the status only in its text.
+fn may_refuse_checksum(error: &io::Error) -> bool {
+    let text = format_error_chain(error);
+    ["400 Bad Request", "501 Not Implemented"].iter().any(|status| text.contains(status))
 }
 
 /// Prefixes an error with the file name.

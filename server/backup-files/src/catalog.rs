@@ -8,8 +8,10 @@ use std::cmp::Reverse;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use postern_backup::{BackupSealer, History, Point};
+use postern_backup::BackupSealer;
+use postern_core::engine::{History, Point};
 use postern_core::model::Timestamp;
+use postern_core::port::Cause;
 
 use super::backup::Backup;
 use super::files::{is_journal, is_same_lineage, list_backups};
@@ -135,6 +137,24 @@ impl BackupCatalog {
         branches
     }
 
+    /// Returns the one of several `branches` that has everything worth keeping: the others have only bookkeeping of
+    /// their own, or changes whose loss it has accepted.
+    pub fn complete_branch(&self, branches: &[Branch], sealer: &BackupSealer) -> Option<Branch> {
+        let is_complete = |Branch { history, .. }: &&Branch| {
+            let mut others = self.ends().filter(|(_, end)| !history.contains(*end));
+            others.all(|(path, end)| {
+                !branches.iter().any(|branch| branch.history.contains(end))
+                    || read_witnesses(path, is_journal(path), sealer).is_some_and(|(file, _)| {
+                        let (own, shared) = history.parting_from(&file);
+                        let has_accepted = own.iter().any(|checkpoint| checkpoint.cause == Cause::Recovery);
+                        shared.is_some() && (has_accepted || history.lacks(&file).is_empty())
+                    })
+            })
+        };
+        let are_known = branches.iter().all(|branch| branch.history.end().is_some());
+        branches.iter().filter(|_| are_known).filter(is_complete).max_by_key(|branch| branch.ends_at).cloned()
+    }
+
     /// Returns the branch that ends in the backup or journal file at `path`, or `None` if that file is unreadable. The
     /// branch's list of backups may be empty.
     pub fn branch_ending_in(&self, path: &Path) -> Option<Branch> {
@@ -219,6 +239,16 @@ impl Branch {
         let newest_file = backup.path.clone();
         Self { history: History::default(), newest_file, ends_at: backup.header.created_at, backups: vec![backup] }
     }
+}
+
+/// Returns the history of a file with its witnesses, and the time at which it ends. A backup is not read beyond its
+/// first page. Returns `None` if the file is unreadable, or has no witnesses that a master key vouches for.
+pub(crate) fn read_witnesses(path: &Path, is_journal: bool, sealer: &BackupSealer) -> Option<(History, Timestamp)> {
+    if is_journal {
+        return JournalReader::read_history(path, None, |hash, sealed| sealer.is_authentic(hash, sealed));
+    }
+    let witnesses = sealer.open_witnesses(&Backup::open(path).ok()?.header.witnesses?)?;
+    Backup::read_history(path).map(|(history, time)| (History { witnesses, ..history }, time))
 }
 
 /// Returns the number of checkpoints that `history` has after `point`, or `None` if it lacks the checkpoint of `point`.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_backup::History;
+use postern_core::engine::History;
 use postern_core::port::StoreError;
 
 use super::catalog::BackupCatalog;
@@ -48,8 +48,10 @@ impl Commits for HistoryCommits<'_> {
                 }
                 match entry.number {
                     number if number <= start || replayed.get(&number) == Some(&entry.at) => continue,
+                    // Each instance merges empty entries in its own way.
+                    number if number <= position && entry.is_empty() => continue,
                     number if number <= position => return Err(ReplayError::Fork(entry.at)),
-                    number if number > position + 1 => return Err(ReplayError::Gap(time, entry.at)),
+                    _ if entry.first() > position + 1 => return Err(ReplayError::Gap(time, entry.at)),
                     number => position = number,
                 }
 

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
-use postern_backup::{BackupSealer, LostPages, Maintenance, STORE_VERSION, VaultPages};
+use postern_backup::{BackupSealer, Backups, LostPages, VaultPages};
 use postern_core::engine::Result;
-use postern_core::metrics::best_effort;
 use postern_core::port::{Clock as _, StoredValue};
+use postern_maintenance::STORE_VERSION;
 use postern_platform::SystemClock;
-use postern_store::OpenStore;
+use postern_store::{OpenStore, Reads};
 
 use super::directory::BackupDirectory;
 use super::format::{Encoder, Header};
@@ -16,7 +16,7 @@ use super::format::{Encoder, Header};
 /// The store and the backup directory that are needed to make a backup.
 #[derive(Clone)]
 pub struct BackupSource {
-    pub maintenance: Maintenance,
+    pub service: Backups,
     pub store: OpenStore,
     pub vault_pages: VaultPages,
     /// The backup directory, or `None` if scheduled backups are turned off.
@@ -46,37 +46,34 @@ impl Export {
     ///
     /// # Errors
     ///
-    /// As [`Maintenance::backup`].
+    /// As [`Backups::backup`].
     pub async fn begin(source: &BackupSource, after: u64, is_move: bool) -> Result<Self> {
-        // Check for data loss before the backup logs its checkpoint, because lost changes to vaults could no longer be
-        // detected afterwards.
-        if let Some(directory) = &source.directory {
-            let catalog = directory.catalog().await.unwrap_or_default();
-            best_effort("comparison with backups", directory.mark_loss(&catalog).await);
-        }
+        // A commit that a failover may still lose must not become a witness.
+        let (history, reads) = Reads::track(source.service.history()).await;
+        let witnesses = reads.confirm().await.and(history).ok().map(|history| history.witnesses);
 
         let now = SystemClock.now();
-        let sealer = source.maintenance.backup_sealer();
+        let sealer = source.service.backup_sealer();
         // Allocate the backup's number before the store is scanned. The backup then contains the updated counter, so a
         // store that is restored from it continues the numbering.
-        let number = source.maintenance.next_backup_number(after).await;
+        let number = source.service.next_backup_number(after).await;
 
-        let (history, pages) = source.maintenance.backup().await?;
+        let (history, pages) = source.service.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             store_version: STORE_VERSION,
             created: now.rfc3339(),
             created_at: now,
-            identity: source.maintenance.store_identity().to_owned(),
+            identity: source.service.store_identity().to_owned(),
             position: history.position,
             checkpoint: history.end().map(|end| end.checkpoint),
+            witnesses: witnesses.map(|witnesses| sealer.seal_witnesses(&witnesses)),
             is_move,
             number,
-            settled_at: source.maintenance.differing_settled_time(now),
+            settled_at: source.service.differing_settled_time(now),
         });
 
-        let pages =
-            if is_move { pages.chain(source.maintenance.waiting_emails_and_jobs()).boxed() } else { pages.boxed() };
+        let pages = if is_move { pages.chain(source.service.waiting_emails_and_jobs()).boxed() } else { pages.boxed() };
         let lost_pages = LostPages::new(sealer.clone(), source.vault_pages);
         let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();
         let contents = Contents { values: 0, by_master_key };

@@ -7,12 +7,13 @@ use std::os::unix::fs::{FileTypeExt as _, MetadataExt as _, OpenOptionsExt as _,
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use postern_backup::{History, MAX_COMMIT_DISTANCE};
+use postern_core::engine::{History, MAX_COMMIT_DISTANCE};
 use postern_core::model::Timestamp;
 use postern_core::port::Entropy as _;
 use postern_platform::SystemEntropy;
 use postern_platform::files::{create_private_dir, create_private_file};
 use sha2::{Digest as _, Sha256};
+use tempfile::TempPath;
 
 use super::format::{Decoder, FormatError, Header};
 
@@ -30,7 +31,7 @@ const PARTIAL_FILE_TTL: Duration = Duration::from_hours(24);
 pub struct BackupFile {
     file: File,
     path: PathBuf,
-    partial_path: PathBuf,
+    partial_path: TempPath,
     /// Whether `finish` adds the backup's number to the file name. It does so only if Postern chose the name, and not
     /// the operator.
     is_numbered: bool,
@@ -64,6 +65,7 @@ impl BackupFile {
         let file = create_private_file(&partial_path);
         let file =
             file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", partial_path.display())))?;
+        let partial_path = TempPath::try_from_path(partial_path)?;
         Ok(Self { file, path, partial_path, is_numbered, is_scheduled: false, written: Sha256::new() })
     }
 
@@ -116,9 +118,9 @@ impl BackupFile {
             let label = if self.is_scheduled { "" } else { "-keep" };
             self.path = self.path.with_file_name(format!("{stem}{label}-n{}{BACKUP_SUFFIX}", header.number));
         }
-        std::fs::rename(&self.partial_path, &self.path)?;
+        self.partial_path.persist(&self.path)?;
         File::open(parent_dir(&self.path))?.sync_all()?;
-        Ok(self.path.clone())
+        Ok(self.path)
     }
 
     fn read_back(&mut self) -> Result<Header, FormatError> {
@@ -132,13 +134,6 @@ impl BackupFile {
         } else {
             Err(FormatError::Corrupt)
         }
-    }
-}
-
-impl Drop for BackupFile {
-    fn drop(&mut self) {
-        // Ignore the error: if the backup was finished, the partial file has already been renamed.
-        let _ = std::fs::remove_file(&self.partial_path);
     }
 }
 

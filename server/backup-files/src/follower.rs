@@ -4,7 +4,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_backup::History;
+use postern_core::engine::History;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
 use postern_store::{JournalFeed, JournalPage, JournaledCommit};
@@ -43,11 +43,13 @@ impl Follower {
     }
 
     /// Copies new commits until it is cancelled, which loses none.
-    pub async fn run(&mut self) {
+    pub async fn run(&mut self, has_poll: bool) {
         loop {
             let copied = self.cursor.as_ref().map(|cursor| cursor.copied);
             match (self.catch_up().await, &mut self.cursor) {
-                (Ok(()), Some(cursor)) if copied == Some(cursor.copied) => cursor.feed.wait_for_commits().await,
+                (Ok(()), Some(cursor)) if has_poll && copied == Some(cursor.copied) => {
+                    cursor.feed.wait_for_commits().await;
+                }
                 (result, _) => {
                     // The health check reports an outage, and Redis keeps the commits meanwhile.
                     _ = result.inspect_err(|error| tracing::debug!(%error, "cannot read the journal from Redis"));
@@ -88,21 +90,21 @@ impl Follower {
     /// Starts the journal where the files in the directory end, or as soon after that as Redis allows. Also returns the
     /// first commits to copy.
     async fn resume(&self) -> io::Result<(Cursor, JournalPage)> {
-        let BackupSource { maintenance, store, .. } = &self.source;
+        let BackupSource { service, store, .. } = &self.source;
         let feed = store.journal_feed().await.map_err(io::Error::other)?.ok_or(io::ErrorKind::Unsupported)?;
 
-        let (dir, sealer) = (self.disk.dir.clone(), maintenance.backup_sealer());
+        let (dir, sealer) = (self.disk.dir.clone(), service.backup_sealer());
         // The schedule reports a directory that cannot be read.
         let files = spawn_blocking(move || list_journals(&dir, &sealer)).await?.unwrap_or_default();
-        let history = maintenance.history().await.map_err(io::Error::other)?;
+        let history = service.history().await.map_err(io::Error::other)?;
         let ends = files.iter().filter(|file| file.fits(&history)).filter_map(|file| file.end?.position);
         let copied = ends.filter(|end| history.position.is_some_and(|last| is_same_lineage(last, *end))).max();
 
         let page = feed.read_confirmed(copied).await.map_err(io::Error::other)?;
-        let history = History::load_until(maintenance.store(), Some(page.after), SystemClock.now()).await;
-        let (disk, sealer, history) =
-            (self.disk.clone(), maintenance.backup_sealer(), history.map_err(io::Error::other)?);
-        let journal = spawn_blocking(move || Journal::start(disk, sealer, history)).await??;
+        let history = History::load_until(service.store(), Some(page.after), SystemClock.now()).await;
+        let (disk, sealer, history) = (self.disk.clone(), service.backup_sealer(), history.map_err(io::Error::other)?);
+        let backup_due = Arc::clone(&self.health.backup_due);
+        let journal = spawn_blocking(move || Journal::start(disk, sealer, history, backup_due)).await??;
         Ok((Cursor { feed, journal, copied: page.after, checkpoint: page.checkpoint }, page))
     }
 }
@@ -119,7 +121,7 @@ impl Cursor {
             // Equal numbers prove nothing, because Redis may have lost commits and then made as many new ones. It logs
             // a checkpoint before those.
             if page.checkpoint != self.checkpoint {
-                let history = source.maintenance.history().await.map_err(io::Error::other)?;
+                let history = source.service.history().await.map_err(io::Error::other)?;
                 if self.journal.point(self.copied).is_some_and(|point| !history.contains(point)) {
                     return Ok(false);
                 }
@@ -128,7 +130,7 @@ impl Cursor {
 
             for JournaledCommit { at, changes, .. } in page.commits {
                 self.copied += 1;
-                self.journal.add(Entry { at, number: self.copied, changes });
+                self.journal.add(Entry::new(at, self.copied, changes));
             }
             if self.copied >= end.min(page.last) {
                 return Ok(true);

@@ -12,9 +12,9 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _};
 use std::path::Path;
 
-use postern_backup::STORE_VERSION;
 use postern_core::model::{Rfc3339, Timestamp};
 use postern_core::port::StoredValue;
+use postern_maintenance::STORE_VERSION;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
@@ -56,6 +56,9 @@ pub struct Header {
     /// checkpoint log among the backup's values.
     #[serde(default)]
     pub checkpoint: Option<u128>,
+    /// The encrypted witnesses of the store when the backup began. An offline backup has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub witnesses: Option<String>,
 }
 
 impl Header {
@@ -241,6 +244,7 @@ mod tests {
                 number,
                 settled_at: None,
                 checkpoint: None,
+                witnesses: None,
             }
         }
     }

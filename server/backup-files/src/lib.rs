@@ -16,6 +16,7 @@ mod backup;
 mod bucket;
 mod catalog;
 mod commits;
+mod comparison;
 mod directory;
 mod disk;
 mod export;
@@ -24,7 +25,6 @@ mod follower;
 mod format;
 mod health;
 mod journal;
-mod loss;
 mod lost_changes;
 mod offline;
 mod recorder;
@@ -33,10 +33,11 @@ mod retention;
 mod schedule;
 
 pub use backup::Backup;
-pub use bucket::{Bucket, BucketError, Listing};
+pub use bucket::{Bucket, BucketError};
 pub use catalog::{BackupCatalog, Branch, highest_number};
 pub use commits::{HistoryCommits, VerifyHash};
-pub use directory::{BackupDirectory, find_later_changes};
+pub use comparison::Comparison;
+pub use directory::BackupDirectory;
 pub use export::{BackupSource, Contents, Export, write_backup};
 pub use files::{
     BackupFile, first_commit_in_name, is_journal, is_same_lineage, list_backups, list_journal_paths, number_in_name,
@@ -45,7 +46,6 @@ pub use files::{
 pub use format::{Decoder, Encoder, FormatError, Header, frame, read_frame};
 pub use health::{BackupFailures, BackupHealth};
 pub use journal::Entry;
-pub use loss::DataLoss;
 pub use offline::write_offline_backup;
 pub use replay::{Commits, Replay, ReplayError, ReplayOutcome};
 pub use schedule::BackupSchedule;

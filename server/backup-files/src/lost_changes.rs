@@ -4,32 +4,30 @@
 use std::io;
 use std::path::Path;
 
-use postern_backup::{BackupSealer, History, LostChanges};
+use postern_backup::{BackupSealer, LostChanges};
+use postern_core::engine::History;
 use postern_core::port::{Content, LoadedRecord, Revision, StoredValue};
 use postern_store::Change;
 use tokio::task::spawn_blocking;
-use tokio::time::timeout;
-use url::Url;
 
 use super::backup::Backup;
 use super::bucket::{Bucket, BucketError};
-use super::catalog::BackupCatalog;
-use super::directory::{BackupDirectory, LIST_TIMEOUT, MAX_DOWNLOADS};
+use super::directory::BackupDirectory;
 use super::files::{is_journal, is_named_after};
 use super::format::FormatError;
 use super::journal::JournalReader;
 
 impl BackupDirectory {
     /// Collects the changes from the files that are outside of the store's history, both in this directory and in
-    /// `bucket`. Also returns an error message for each file or bucket that could not be read.
+    /// the bucket. Also returns an error message for each file or bucket that could not be read.
     ///
     /// # Errors
     ///
     /// Fails if the directory cannot be read.
-    pub async fn read_other_histories(&self, bucket: Option<&Url>) -> io::Result<(LostChanges, Vec<String>)> {
+    pub async fn read_other_histories(&self) -> io::Result<(LostChanges, Vec<String>)> {
         let catalog = self.catalog().await?;
         let history = self.history().await?;
-        let sealer = self.maintenance.backup_sealer();
+        let sealer = self.service.backup_sealer();
         let mut collector = Collector {
             changes: LostChanges::new(sealer.clone()),
             sealer,
@@ -41,32 +39,19 @@ impl BackupDirectory {
             collector = collector.read(path, path).await?;
         }
 
-        if let Some(url) = bucket {
-            match self.list_remote_files(url, &catalog, &history).await {
-                Ok((bucket, names)) => collector = collector.download(&bucket, names, &self.path).await?,
+        if let Some(url) = &self.comparison.settings.bucket {
+            let listed = async {
+                let bucket = Bucket::open(url)?;
+                let remote = bucket.list_in_time().await?;
+                let names = bucket.files_outside(&remote, &history, &self.path, |_| true).await?;
+                Ok::<_, BucketError>((names.into_iter().cloned().collect(), bucket))
+            };
+            match listed.await {
+                Ok((names, bucket)) => collector = collector.download(&bucket, names, &self.path).await?,
                 Err(error) => collector.problems.push(format!("{url}: {error}")),
             }
         }
         Ok((collector.changes, collector.problems))
-    }
-
-    /// Opens the bucket, and returns it with the names of its newest files that are missing locally. Backups whose
-    /// names show that they belong to the store's own history are left out.
-    async fn list_remote_files(
-        &self,
-        url: &Url,
-        catalog: &BackupCatalog,
-        history: &History,
-    ) -> Result<(Bucket, Vec<String>), BucketError> {
-        let bucket = Bucket::open(url)?;
-        let remote = timeout(LIST_TIMEOUT, bucket.list()).await.map_err(io::Error::from)??;
-
-        let backups = remote.keys().rev().filter(|name| !is_journal(Path::new(name)));
-        let (own, others): (Vec<_>, Vec<_>) = backups.partition(|name| is_named_after(name, history));
-
-        let mut names = self.missing_journals(&remote, catalog, history, !own.is_empty());
-        names.extend(others.into_iter().filter(|name| !self.path.join(name).exists()).take(MAX_DOWNLOADS));
-        Ok((bucket, names.into_iter().cloned().collect()))
     }
 }
 
@@ -85,7 +70,7 @@ impl Collector {
             if self.covered.iter().any(|history| is_named_after(&name, history)) {
                 continue;
             }
-            match bucket.download(&name, dir).await {
+            match bucket.download(&name, None, dir).await {
                 Ok(copy) => self = self.read(Path::new(&name), copy.path()).await?,
                 Err(error) => self.problems.push(error.to_string()),
             }

@@ -42,6 +42,7 @@ pub async fn write_offline_backup<'a>(
         number: highest_number(dir).saturating_add(1),
         settled_at: None,
         checkpoint: None,
+        witnesses: None,
     });
     file.append(&header)?;
 

@@ -52,7 +52,7 @@ impl Recorder {
         source: &BackupSource,
         health: Arc<BackupHealth>,
     ) -> io::Result<Self> {
-        let BackupSource { maintenance, store, .. } = source;
+        let BackupSource { service, store, .. } = source;
         let disk = BackupDisk::new(settings);
 
         let origin = if store.is_shared() {
@@ -61,8 +61,9 @@ impl Recorder {
             _ = follower.catch_up().await;
             Origin::Redis(Box::new(Mutex::new(follower)))
         } else {
-            let history = maintenance.history().await.map_err(io::Error::other)?;
-            let journal = Journal::start(disk.clone(), maintenance.backup_sealer(), history)?;
+            let history = service.history().await.map_err(io::Error::other)?;
+            let journal =
+                Journal::start(disk.clone(), service.backup_sealer(), history, Arc::clone(&health.backup_due))?;
             store.record_changes(Box::new(journal.clone()));
             *health.coverage.lock() = Some(journal.coverage.clone());
             Origin::Embedded(journal)
@@ -72,18 +73,20 @@ impl Recorder {
 
     /// Copies and uploads new commits until it is cancelled.
     pub async fn run(&self) {
-        let follow = async {
-            if let Origin::Redis(follower) = &self.origin {
-                follower.lock().await.run().await;
-            }
-        };
         let upload = async {
             loop {
                 sleep(UPLOAD_INTERVAL).await;
                 _ = self.upload_new().await;
             }
         };
-        tokio::join!(follow, upload);
+        tokio::join!(self.follow(true), upload);
+    }
+
+    /// Copies the commits of Redis until it is cancelled. `has_poll` says whether this process polls the store.
+    pub async fn follow(&self, has_poll: bool) {
+        if let Origin::Redis(follower) = &self.origin {
+            follower.lock().await.run(has_poll).await;
+        }
     }
 
     /// Writes all commits so far to the disk.

@@ -127,6 +127,7 @@ fn apply_change(values: &Values, change: Change, at: Timestamp) -> Result<(), St
             let record = LoadedRecord { value: value.into_vec(), revision: Revision(0) };
             values.insert(&key, &Content::Record(record, expires_at)).map(drop)
         }
+        Change::Classed(_) => Ok(()),
         Change::Deleted(key) => values.remove(&key, ValueKind::Record),
         Change::Appended(LogEntry { log, value, capacity, expires_at }) => {
             let mut entries = match values.get(&log, ValueKind::Log)? {
@@ -146,7 +147,8 @@ fn apply_change(values: &Values, change: Change, at: Timestamp) -> Result<(), St
 mod tests {
     use std::path::Path;
 
-    use postern_backup::{History, Scratch};
+    use postern_backup::Scratch;
+    use postern_core::engine::History;
     use postern_core::port::Key;
     use redb::backends::InMemoryBackend;
 
@@ -165,7 +167,7 @@ mod tests {
         let mut bytes =
             [&b"postern journal 3\n"[..], &[0; 8], &frame(&encode(&History::default().checkpoints))].concat();
         for (number, at) in (first..).zip(days) {
-            bytes.extend(frame(&encode(&Entry { at: day(*at), number, changes: Vec::new() })));
+            bytes.extend(frame(&encode(&Entry::new(day(*at), number, Vec::new()))));
             bytes.extend(frame(&[0; 77]));
         }
         std::fs::write(dir.join(format!("postern-{first:x}.journal")), bytes).expect("a file");

@@ -3,14 +3,18 @@
 use std::collections::BTreeSet;
 use std::io;
 use std::path::PathBuf;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::BoxFuture;
-use postern_backup::{BackupSealer, BackupStep, History, STORE_VERSION};
+use futures::FutureExt as _;
+use futures::future::{BoxFuture, pending, select};
+use postern_backup::{BackupSealer, BackupStep};
 use postern_config::BackupSettings;
+use postern_core::engine::History;
 use postern_core::metrics::best_effort;
 use postern_core::port::{Cause, Clock as _, Key};
+use postern_maintenance::STORE_VERSION;
 use postern_platform::SystemClock;
 use postern_platform::telemetry::{format_error_chain, metrics};
 use postern_store::check_no_instances;
@@ -19,7 +23,7 @@ use tokio::time::timeout;
 use url::Url;
 
 use super::backup::Backup;
-use super::bucket::{Bucket, BucketError, Listing};
+use super::bucket::{Bucket, BucketError};
 use super::catalog::BackupCatalog;
 use super::directory::BackupDirectory;
 use super::disk::BackupDisk;
@@ -49,8 +53,6 @@ pub struct BackupSchedule {
 struct Progress {
     /// The last backup that this process has read back.
     verified: Option<PathBuf>,
-    /// The files in the bucket that have been compared with the store.
-    compared: Listing,
     /// Whether old files are deleted. Only a portal does that, because a command may have other settings.
     prunes: bool,
 }
@@ -73,9 +75,9 @@ impl BackupSchedule {
         }
 
         // The store's file may have been copied or rolled back while it was closed. Redis logs this checkpoint itself.
-        let BackupSource { maintenance, store, .. } = source;
+        let BackupSource { service, store, .. } = source;
         if !store.is_shared() {
-            maintenance.add_checkpoint(maintenance.last_commit().await.map_err(io::Error::other)?).await;
+            service.add_checkpoint().await;
         }
         Ok(schedule)
     }
@@ -85,7 +87,7 @@ impl BackupSchedule {
         Box::pin(async move {
             let backups = async {
                 self.directory.scrub_journal(Some(&self.health)).await;
-                let mut progress = Progress { prunes: true, ..Progress::default() };
+                let mut progress = Progress { prunes: true, verified: None };
                 loop {
                     let wait = self.run_round(&mut progress).await;
                     self.record_outcome().await;
@@ -94,6 +96,12 @@ impl BackupSchedule {
             };
             tokio::join!(backups, self.recorder.run());
         })
+    }
+
+    /// Runs the journal while a command works, because Redis keeps only so many commits.
+    pub async fn record_during<T>(&self, work: impl Future<Output = T>) -> T {
+        let follow = self.recorder.follow(false).then(|()| pending());
+        select(pin!(work), pin!(follow)).await.factor_first().0
     }
 
     /// Writes and uploads the rest of the journal. A portal calls this after its last change.
@@ -117,8 +125,8 @@ impl BackupSchedule {
     pub async fn finish_command(&self) -> io::Result<()> {
         self.recorder.flush().await?;
 
-        let BackupSource { maintenance, store, .. } = &self.source;
-        let is_alone = !store.is_shared() || check_no_instances(maintenance.store()).await.is_ok();
+        let BackupSource { service, store, .. } = &self.source;
+        let is_alone = !store.is_shared() || check_no_instances(service.store()).await.is_ok();
         if is_alone && !self.has_restorable_backup().await? {
             self.run_round(&mut Progress::default()).await;
             let BackupFailures { backup, upload, .. } = self.health.failures();
@@ -134,7 +142,7 @@ impl BackupSchedule {
     async fn has_restorable_backup(&self) -> io::Result<bool> {
         let catalog = self.directory.catalog().await?;
         let history = self.directory.history().await?;
-        let newest = catalog.newest_of(self.source.maintenance.store_identity(), &history);
+        let newest = catalog.newest_of(self.source.service.store_identity(), &history);
         let Some(newest) = newest.filter(|newest| self.is_continued(newest, &history)) else { return Ok(false) };
         // The backup may need a master key that has been removed.
         self.is_readable(newest.clone()).await
@@ -144,24 +152,24 @@ impl BackupSchedule {
     /// wait before the next round.
     async fn run_round(&self, progress: &mut Progress) -> Duration {
         let Self { settings, directory, .. } = self;
-        let listed = directory.catalog().await;
-        let highest_uploaded = match &settings.bucket {
-            Some(url) => {
-                let empty = BackupCatalog::default();
-                directory.mark_loss_in(url, listed.as_ref().unwrap_or(&empty), &mut progress.compared).await
-            }
-            None => Ok(0),
-        };
+        let highest_uploaded = directory.comparison.compare_bucket().await;
+        best_effort("comparison with backups", directory.comparison.compare_folder().await);
         let mut max_wait = RETRY_INTERVAL;
         // The files of an emptied store would be a second history in the bucket, which a restore could mistake for the
         // real one. They can exist if the bucket was out of reach at the start.
-        let is_emptied = self.source.maintenance.is_emptied().await.unwrap_or(false);
+        let is_emptied = self.source.store.check_loss().await.is_ok_and(|loss| loss.is_some_and(|it| it.is_emptied));
         if highest_uploaded.is_ok() && !is_emptied {
             self.recorder.allow_uploads().await;
             max_wait = POLL_INTERVAL;
         }
 
-        let outcome = match listed {
+        let outcome = match directory.catalog().await {
+            // Skip the backup without counting it as failed, because that failure would still be reported after the
+            // operator has accepted the loss.
+            Ok(_) if is_emptied => {
+                tracing::error!("an emptied store is not backed up: run `postern doctor`");
+                Ok(RETRY_INTERVAL)
+            }
             Ok(catalog) => {
                 // Number the backup higher than any in the bucket too, because an operator who downloads a single
                 // backup picks the one with the highest number.
@@ -199,21 +207,18 @@ impl BackupSchedule {
         progress: &mut Progress,
     ) -> io::Result<Duration> {
         create_dir_for_service(&self.settings.dir)?;
-        if self.directory.mark_loss(catalog).await?
-            && self.source.maintenance.is_emptied().await.map_err(io::Error::other)?
-        {
-            // Skip the backup without counting it as failed, because that failure would still be reported after the
-            // operator has accepted the loss.
-            tracing::error!("an emptied store is not backed up: run `postern doctor`");
-            return Ok(RETRY_INTERVAL);
-        }
-
         let wait = self.time_until_due(catalog, &mut progress.verified).await?;
         if !wait.is_zero() {
             return Ok(wait);
         }
 
-        let path = self.back_up(after).await?;
+        let path = match self.back_up(after).await {
+            Err(error) if error.kind() == io::ErrorKind::StorageFull && progress.prunes => {
+                self.prune().await?;
+                self.back_up(after).await?
+            }
+            result => result?,
+        };
         if progress.prunes {
             self.prune().await?;
         }
@@ -225,13 +230,13 @@ impl BackupSchedule {
     /// Records in the store whether the last backup and upload succeeded, so that administrators are alerted once
     /// backups have been failing for a day.
     async fn record_outcome(&self) {
-        let maintenance = &self.source.maintenance;
+        let service = &self.source.service;
         let recorded = match self.health.failures() {
             BackupFailures { backup: Some(_), .. } | BackupFailures { journal: Some(_), .. } => {
-                maintenance.record_backup_failure(BackupStep::Write).await
+                service.record_backup_failure(BackupStep::Write).await
             }
-            BackupFailures { upload: Some(_), .. } => maintenance.record_backup_failure(BackupStep::Upload).await,
-            BackupFailures { .. } => maintenance.record_backup_success().await,
+            BackupFailures { upload: Some(_), .. } => service.record_backup_failure(BackupStep::Upload).await,
+            BackupFailures { .. } => service.record_backup_success().await,
         };
         best_effort("backup alert", recorded);
     }
@@ -257,9 +262,9 @@ impl BackupSchedule {
     /// Returns the time until the next backup is due, and updates the last-backup metric. `verified` is the last backup
     /// that this process has read back.
     async fn time_until_due(&self, catalog: &BackupCatalog, verified: &mut Option<PathBuf>) -> io::Result<Duration> {
-        let maintenance = &self.source.maintenance;
-        let history = maintenance.history().await.map_err(io::Error::other)?;
-        let Some(newest) = catalog.newest_of(maintenance.store_identity(), &history).cloned() else {
+        let service = &self.source.service;
+        let history = service.history().await.map_err(io::Error::other)?;
+        let Some(newest) = catalog.newest_of(service.store_identity(), &history).cloned() else {
             return Ok(Duration::ZERO);
         };
         let Some(age) = newest.age(SystemClock.now()) else { return Ok(Duration::ZERO) };
@@ -287,7 +292,7 @@ impl BackupSchedule {
     }
 
     async fn is_readable(&self, backup: Backup) -> io::Result<bool> {
-        let sealer = self.source.maintenance.backup_sealer();
+        let sealer = self.source.service.backup_sealer();
         Ok(spawn_blocking(move || verify(&backup, &sealer).is_some()).await?)
     }
 
@@ -311,7 +316,7 @@ impl BackupSchedule {
         remove_old_partial_files(&self.settings.dir)?;
         let (ancestors, _) = self.directory.partition_files().await?;
         let settings = self.settings.clone();
-        let sealer = self.source.maintenance.backup_sealer();
+        let sealer = self.source.service.backup_sealer();
         spawn_blocking(move || prune(&ancestors, &settings, |backup| verify(backup, &sealer))).await?
     }
 }

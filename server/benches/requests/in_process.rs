@@ -3,7 +3,8 @@
 
 use std::sync::Arc;
 
-use postern::app::{App, Platform};
+use postern::app::App;
+use postern::open::Platform;
 use postern_app::Services;
 use postern_core::model::Timestamp;
 use postern_testing::ManualClock;

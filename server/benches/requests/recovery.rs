@@ -6,8 +6,8 @@ use std::path::Path;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-use postern_backup::{STORE_VERSION, version_key};
 use postern_core::port::Clock as _;
+use postern_maintenance::{STORE_VERSION, version_key};
 use postern_platform::SystemClock;
 use testkit::commands::Postern;
 

@@ -20,7 +20,7 @@ use crate::scale::account_copies;
 pub async fn write_backup(mut source: Postern, path: &Path, accounts: usize, is_move: bool) {
     let (services, store) = source.services().await;
     services.upkeep.catch_up().await.expect("a store");
-    let sealer = services.maintenance.backup_sealer();
+    let sealer = services.backups.backup_sealer();
     drop((services, store));
 
     source.process.trust_test_as_proxy();

@@ -1,11 +1,9 @@
 //! Checks whether the scheduled backups are recent and can be restored.
 
-use std::path::PathBuf;
-
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
-use postern_backup::Maintenance;
-use postern_backup_files::{Backup, BackupCatalog, BackupFailures, is_journal};
+use postern_backup::BackupSealer;
+use postern_backup_files::{Backup, BackupCatalog, BackupFailures};
 use postern_config::BackupSettings;
 use postern_core::model::Timestamp;
 use postern_platform::files::check_writable;
@@ -32,18 +30,20 @@ pub(crate) fn judge_headers(catalog: &BackupCatalog) -> impl Iterator<Item = Fin
     })
 }
 
-/// Reports backup and journal files that do not match this store. Either another portal wrote them, or they contain
-/// changes that the store lacks, as after a rollback. `files` must be sorted by name.
-pub(crate) fn judge_other_histories(files: &[PathBuf]) -> Option<Finding> {
-    let example = files.iter().rfind(|path| !is_journal(path)).or(files.last())?;
+/// Reports backup and journal files that share no history with this store.
+pub(crate) fn judge_other_portal(files: &[String]) -> Option<Finding> {
     let text = format!(
-        "{} is of another history or portal: it has changes that this store lacks (such files: {}). If data is \
-         missing from this portal, restore that file. Otherwise stop any copy of the portal that shares backup.dir, \
-         and run `postern accept-loss`, which moves these files aside",
-        example.display(),
+        "{} is of another portal (such files: {}). Give each portal its own backup.dir, and run `postern accept-loss`, \
+         which moves these files aside",
+        files.last()?,
         files.len()
     );
     Some(Check::Backup.finding(Problem, text))
+}
+
+pub(crate) fn journal_gap() -> Finding {
+    Check::Backup
+        .finding(Problem, "the journal has a gap, so a restore would lose changes until the next backup is made")
 }
 
 /// Reports the age of the newest backup. It is a problem if the backup is older than twice `backup.every`.
@@ -86,8 +86,8 @@ pub(crate) fn judge_attempts(settings: &BackupSettings, failures: BackupFailures
 
 /// Verifies a backup by reading the whole file, with blocking I/O. Returns a finding if any part of the backup cannot
 /// be restored.
-pub(crate) fn verify(backup: &Backup, maintenance: &Maintenance) -> Option<Finding> {
-    let fault = match backup.verify(&maintenance.backup_sealer()) {
+pub(crate) fn verify(backup: &Backup, sealer: &BackupSealer) -> Option<Finding> {
+    let fault = match backup.verify(sealer) {
         Ok(damaged) => {
             let example = damaged.first()?;
             format!(

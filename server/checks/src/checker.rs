@@ -17,9 +17,9 @@ use postern_admin::AdminError;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
 use postern_admin::status_api::BackupStatus;
-use postern_backup::Maintenance;
-use postern_backup_files::{Backup, BackupCatalog, BackupDirectory, BackupHealth, Listing};
+use postern_backup_files::{Backup, BackupCatalog, BackupDirectory, BackupHealth};
 use postern_config::BackupSettings;
+use postern_core::engine::History;
 use postern_core::metrics::best_effort;
 use postern_core::port::Revision;
 use postern_core::rules::SignUp;
@@ -27,6 +27,7 @@ use postern_edge::health::Health;
 use postern_identity::Backend;
 use postern_identity::schedule::{self, Fingerprint, Schedule};
 use postern_listener::CertificateResolver;
+use postern_maintenance::Maintenance;
 use postern_platform::telemetry::format_error_chain;
 use postern_platform::telemetry::metrics::CHECK_STATUS;
 use postern_store::OpenStore;
@@ -52,7 +53,8 @@ pub struct Sources {
     pub admin: Admin,
     pub maintenance: Maintenance,
     pub store: OpenStore,
-    pub backups: Option<BackupSettings>,
+    /// `None` if no backups are scheduled.
+    pub directory: Option<BackupDirectory>,
     /// `None` if the checks run in a command such as `doctor`, and not in a serving portal.
     pub serving: Option<Serving>,
     pub further_checks: Vec<FurtherCheck>,
@@ -223,7 +225,7 @@ impl Checker {
 
     /// Returns `None` if no backups are scheduled.
     pub async fn backup_status(&self) -> Option<BackupStatus> {
-        let settings = self.sources.backups.as_ref()?;
+        let settings = self.sources.backup_settings()?;
         let (_, newest) = self.sources.read_backups(settings).await.unwrap_or_default();
         let now = self.sources.backend.now();
         Some(BackupStatus { age: newest.map(|backup| backup.age(now).unwrap_or_default()) })
@@ -231,6 +233,10 @@ impl Checker {
 }
 
 impl Sources {
+    fn backup_settings(&self) -> Option<&BackupSettings> {
+        Some(&self.directory.as_ref()?.comparison.settings)
+    }
+
     /// Checks that the store keeps its writes. Only a serving portal also checks that it accepts them, as `/readyz`
     /// does, because `doctor` must change nothing.
     async fn check_store(&self) -> Result<Vec<Finding>> {
@@ -245,9 +251,7 @@ impl Sources {
     }
 
     async fn check_loss(&self) -> Result<Vec<Finding>> {
-        let reported = self.maintenance.reported_loss().await?;
-        let rollback = self.store.rollback().await?;
-        Ok(vec![data::judge_loss(reported, rollback.as_ref())])
+        Ok(vec![data::judge_loss(self.store.check_loss().await?.as_ref())])
     }
 
     fn check_mail(&self) -> Option<Finding> {
@@ -290,39 +294,37 @@ impl Sources {
     }
 
     async fn check_backups(&self) -> Result<Vec<Finding>> {
-        let Some(settings) = &self.backups else { return Ok(vec![backups::unscheduled()]) };
+        let Some(settings) = self.backup_settings() else { return Ok(vec![backups::unscheduled()]) };
         let (catalog, newest) = self.read_backups(settings).await?;
 
         let mut findings = vec![backups::judge_age(settings, newest.as_ref(), self.backend.now())];
         findings.extend(backups::judge_headers(&catalog));
         match &self.serving {
-            Some(serving) => findings.extend(backups::judge_attempts(settings, serving.backups.failures())),
+            Some(Serving { backups: health, .. }) => {
+                findings.extend(backups::judge_attempts(settings, health.failures()));
+                findings.extend(newest.filter(|it| health.has_gap_after(&it.header)).map(|_| backups::journal_gap()));
+            }
             None => findings.extend(backups::judge_directory(settings)),
         }
         Ok(findings)
     }
 
-    /// Looks for backup files that do not belong to this store's history, and verifies the newest backup and its
+    /// Compares the backup files with the store, and verifies the newest backup and its
     /// journal by reading them completely.
     async fn scrub_backups(&self) -> Result<Vec<Finding>> {
-        let Some(settings) = &self.backups else { return Ok(Vec::new()) };
-        let maintenance = self.maintenance.clone();
-        let directory = BackupDirectory { path: settings.dir.clone(), maintenance: maintenance.clone() };
+        let Some(directory) = &self.directory else { return Ok(Vec::new()) };
+        let (sealer, settings) = (directory.service.backup_sealer(), &directory.comparison.settings);
 
-        // Errors are ignored here, because other checks report lost data, an outage of the store, and an unreadable
-        // directory or bucket.
-        let catalog = directory.catalog().await.unwrap_or_default();
-        if let Some(bucket) = &settings.bucket {
-            _ = Box::pin(directory.mark_loss_in(bucket, &catalog, &mut Listing::new())).await;
-        }
+        // Errors are ignored here, because other checks report an outage of the store, and an unreadable directory or
+        // bucket.
+        _ = Box::pin(directory.comparison.compare_bucket()).await;
+        let foreign = Box::pin(directory.comparison.compare_folder()).await.unwrap_or_default();
         let mut findings = Vec::new();
-        if matches!(directory.mark_loss(&catalog).await, Ok(false))
-            && let Ok((_, others)) = directory.partition_files().await
-        {
-            findings.extend(backups::judge_other_histories(&others));
+        if matches!(self.backend.loss().await, Ok(None)) {
+            findings.extend(backups::judge_other_portal(&foreign));
         }
         if let Ok((_, Some(newest))) = self.read_backups(settings).await {
-            findings.extend(spawn_blocking(move || backups::verify(&newest, &maintenance)).await?);
+            findings.extend(spawn_blocking(move || backups::verify(&newest, &sealer)).await?);
         }
 
         let health = self.serving.as_ref().map(|serving| &*serving.backups);
@@ -345,7 +347,7 @@ impl Sources {
             Err(error) => bail!("{} cannot be read: {error}", settings.dir.display()),
         };
 
-        let history = self.maintenance.history().await?;
+        let history = History::load(self.maintenance.store(), self.backend.now()).await?;
         let newest = catalog.newest_of(self.maintenance.store_identity(), &history).cloned();
         Ok((catalog, newest))
     }

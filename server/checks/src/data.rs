@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
-use postern_backup::{DamagedRecord, REPAIR_ADVICE};
+use postern_core::engine::Loss;
 use postern_core::model::TimeBounds;
-use postern_store::Rollback;
+use postern_maintenance::{DamagedRecord, REPAIR_ADVICE, explain_loss};
 
 const MAX_NAMED_RECORDS: usize = 20;
 
@@ -19,12 +19,9 @@ const MAX_UNREPORTED_LAG: Duration = Duration::from_hours(24);
 /// gap longer than this is unlikely to be downtime, so it is reported as a problem.
 const MAX_PLAUSIBLE_DOWNTIME: Duration = Duration::from_hours(30 * 24);
 
-pub(crate) fn judge_loss(reported: Option<String>, rollback: Option<&Rollback>) -> Finding {
-    // What the backup files show is more useful, because it names the file to restore.
-    let is_closed = rollback.is_some_and(|rollback| rollback.has_lost_access_change);
-    let reported = reported.map(|text| if is_closed { format!("the portal admits nobody; {text}") } else { text });
-    match reported.or_else(|| rollback.map(Rollback::to_string)) {
-        Some(description) => Check::DataLoss.finding(Problem, description),
+pub(crate) fn judge_loss(loss: Option<&Loss>) -> Finding {
+    match loss {
+        Some(loss) => Check::DataLoss.finding(Problem, explain_loss(loss)),
         None => Check::DataLoss.finding(Good, "no loss of data was noticed"),
     }
 }

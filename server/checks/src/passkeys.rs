@@ -2,7 +2,7 @@
 
 use postern_admin::checks::Severity::{Advice, Problem};
 use postern_admin::checks::{Check, Finding};
-use postern_backup::PasskeyHosts;
+use postern_maintenance::PasskeyHosts;
 
 /// Returns a finding for each former host of the portal for which people still have passkeys.
 ///

@@ -1,14 +1,13 @@
 //! Probes of the store and the mail server. They change nothing, and can run beside a running portal.
 
 use anyhow::{Context as _, Result, anyhow};
-use postern_backup::{Facts, Purpose, StoreState};
 use postern_config::{Config, Mail};
 use postern_core::port::StoreError;
+use postern_maintenance::{Facts, Purpose, StoreState};
 use postern_platform::files::check_writable;
 
 use super::commands::{Connection, Request};
 use super::inspection::{decide, inspect};
-use super::loss::check_not_behind;
 use super::{scratch, upgrade};
 
 /// Checks that the next start could open the store with this configuration. Returns the state of the store, and a
@@ -44,9 +43,6 @@ pub async fn probe_store(config: &Config) -> Result<(StoreState, String)> {
     store.store().ping().await.map_err(reason)?;
     store.self_test().await.map_err(reason)?;
     let state = inspect(config, &store, Purpose::Serve).await?;
-    if !store.has_lost_access_change().await? {
-        check_not_behind(config, &*store.store(), &config.existing_master_keys()?).await?;
-    }
 
     let kind = if is_embedded { "the embedded store" } else { "Redis" };
     let version = store.status().await.version.map_or_default(|version| format!(" {version}"));

@@ -16,7 +16,7 @@ use super::doctor;
 use super::progress::while_waiting;
 use crate::commands::Connection;
 use crate::output::outln;
-use crate::startup::shadowing_address;
+use crate::ports::shadowing_address;
 use crate::{launch, organisation};
 
 /// Runs `check-config`. Prints the effective settings and any advice or problems with them. With `connect`, it also

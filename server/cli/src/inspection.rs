@@ -2,10 +2,10 @@
 //! [`Facts::decide`] has the rules.
 
 use anyhow::{Result, anyhow};
-use postern_backup::{Facts, OpenError, Opener, Purpose, StoreState};
 use postern_config::{Config, HAS_ORGANISATION};
 use postern_core::port::Clock as _;
 use postern_core::seal::Sealer;
+use postern_maintenance::{Facts, OpenError, Opener, Purpose, StoreState};
 use postern_platform::SystemClock;
 use postern_store::{OpenStore, has_instances, marker_path, read_marker};
 

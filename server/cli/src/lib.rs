@@ -24,12 +24,12 @@ mod init;
 mod inspection;
 pub mod launch;
 mod local_portal;
-mod loss;
 #[cfg_attr(not(feature = "organisation"), path = "no_organisation.rs")]
 mod organisation;
 mod output;
 mod password;
 mod portal;
+mod ports;
 mod progress;
 mod quorum;
 mod reply;
@@ -64,12 +64,12 @@ use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
 pub use inspection::inspect;
-pub use loss::{check_not_behind, close_if_behind};
 pub use organisation::OrganisationServices;
 pub use portal::{CommandServices, Portal};
+pub use ports::{explain_open_error, listen};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
-pub use startup::{announce_empty_store, explain_open_error, listen, startup_summary};
+pub use startup::{announce_empty_store, startup_summary};
 pub use upgrade::open_at_start;
 
 /// The version of Postern, including the commit in a release build.
@@ -384,7 +384,7 @@ async fn run_with_config(
         Command::ApiKeys(args) => commands::api_keys(portal, config, args).await,
         Command::Backup { target, moves } => commands::backup(portal, config, &target, moves).await,
         Command::Restore(args) => restore::restore(portal, config, &sources, args).await,
-        Command::AcceptLoss => loss::accept(portal, config).await,
+        Command::AcceptLoss => commands::run(portal, config, Request::AcceptLoss, false).await,
         Command::Upgrade { no_upload, json } => upgrade::run(portal, config, !no_upload, json).await,
         Command::AcceptClock { yes } => send(Request::AcceptClock { is_confirmed: yes }, false).await,
         Command::RotateKeys { drop_old, json } => send(Request::RotateKeys { drop_old }, json).await,

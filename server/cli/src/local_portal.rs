@@ -63,13 +63,13 @@ impl StoreAccess {
             | Command::Audit(_)
             | Command::ApiKeys(_)
             | Command::Backup { moves: false, .. }
+            | Command::AcceptLoss
             | Command::AcceptClock { .. }
             | Command::RotateKeys { .. } => Some(Self::Socket),
             Command::CheckConfig { connect: true }
             | Command::Doctor(_)
             | Command::Backup { moves: true, .. }
             | Command::Restore(_)
-            | Command::AcceptLoss
             | Command::Upgrade { .. } => Some(Self::Direct),
             Command::Serve(_)
             | Command::Demo(_)

@@ -7,17 +7,17 @@ use anyhow::Result;
 use async_trait::async_trait;
 use postern_admin::Admin;
 use postern_admin::upkeep::Upkeep;
-use postern_backup::{Maintenance, Restorer};
+use postern_backup::Restorer;
 use postern_backup_files::BackupSource;
 use postern_checks::{Checker, Serving, Sources};
 use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
 use postern_identity::Backend;
+use postern_maintenance::Maintenance;
 use postern_mfa_api::MfaApi;
 use postern_platform::telemetry::Logger;
 use postern_store::OpenStore;
-use url::Url;
 
 use crate::organisation::{self, OrganisationServices};
 
@@ -58,17 +58,15 @@ pub struct CommandServices {
     pub maintenance: Maintenance,
     pub upkeep: Upkeep,
     pub backup: BackupSource,
-    pub backup_bucket: Option<Url>,
     pub organisation: OrganisationServices,
 }
 
 impl CommandServices {
     /// Returns a checker that runs the monitored checks on these services. `serving` is `None` unless this process is
     /// the running portal.
-    pub fn into_checker(self, config: &Config, serving: Option<Serving>) -> Checker {
+    pub fn into_checker(self, serving: Option<Serving>) -> Checker {
         let further_checks = organisation::monitored_checks(&self.organisation);
-        let Self { backend, admin, maintenance, backup: BackupSource { store, .. }, .. } = self;
-        let backups = config.backup.clone();
-        Checker::new(Sources { backend, admin, maintenance, store, backups, serving, further_checks })
+        let Self { backend, admin, maintenance, backup: BackupSource { store, directory, .. }, .. } = self;
+        Checker::new(Sources { backend, admin, maintenance, store, directory, serving, further_checks })
     }
 }

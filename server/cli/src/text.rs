@@ -6,7 +6,6 @@ use postern_admin::{
     IssuedRecoveryLink,
 };
 use postern_applications::{LinkStatus, LinkView};
-use postern_backup::{OLD_KEY_GRACE_DAYS, RotationCounts};
 use postern_core::factor::passkey;
 use postern_core::model::typed_text::{is_invisible, is_joiner};
 use postern_core::model::{
@@ -15,6 +14,7 @@ use postern_core::model::{
 };
 use postern_identity::DeviceView;
 use postern_identity::audit::Verification;
+use postern_maintenance::{OLD_KEY_GRACE_DAYS, RotationCounts};
 use postern_mfa_api::{AddedFactor, ApiKeySummary, Review};
 use postern_platform::shell;
 use serde::Serialize;

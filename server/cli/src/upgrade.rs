@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use postern_backup::{BackupSealer, OpenError, Purpose, STORE_VERSION, StoreState};
+use postern_backup::BackupSealer;
 use postern_backup_files::write_offline_backup;
 use postern_config::Config;
 use postern_core::model::Timestamp;
@@ -13,13 +13,13 @@ use postern_core::port::Clock as _;
 use postern_core::rules::AllowListEntry;
 use postern_core::seal::MasterBytes;
 use postern_identity::people::tables::rebuild_marker;
+use postern_maintenance::{OpenError, Purpose, STORE_VERSION, StoreState};
 use postern_migrations::{Context, FirstFile, NotUpgraded, REBUILD_AFTER_UPGRADE, Upgrade, files};
 use postern_platform::{SystemClock, SystemEntropy};
 use postern_store::{OpenStore, StoreConfig};
 use serde_json::json;
 
 use crate::inspection::inspect;
-use crate::loss::check_not_behind;
 use crate::output::outln;
 use crate::portal::Portal;
 use crate::safety_copy::{self, BEFORE_UPGRADE};
@@ -197,8 +197,6 @@ async fn back_up_and_migrate(
 
     let (mut backup, mut upload) = (None, None);
     if !upgrade.has_begun() {
-        check_not_behind(config, upgrade.source(), &keys).await?;
-
         let dir = backup_dir(config);
         let sealer = BackupSealer::new(&keys, Arc::new(SystemEntropy)).ok_or(OpenError::NoMasterKey)?;
         let path = write_offline_backup(upgrade.backup(sealer.clone()), &dir, now).await.with_context(|| {

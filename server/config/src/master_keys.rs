@@ -1,15 +1,15 @@
 //! The master keys: configured by the operator, or generated once and stored in the data directory.
 
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write as _};
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
-use data_encoding::{BASE64, HEXLOWER};
+use data_encoding::BASE64;
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::MasterBytes;
 use postern_identity::settings::{ParseResult, Reader};
-use postern_platform::files::create_private_file;
+use postern_platform::files::write_temporary;
 
 use super::origin::public_origin;
 
@@ -76,20 +76,11 @@ pub fn new_master_key(entropy: &dyn Entropy) -> Secret<String> {
     Secret::new(BASE64.encode(Secret::new(key).expose()))
 }
 
-/// Generates a master key, and writes it to `path` in `directory`. The file is written under a temporary name and then
-/// hard-linked. So an existing key is never overwritten, and processes that start together end up with the same key.
+/// Generates a master key, and writes it to `path` in `directory`. An existing key is never overwritten, so
+/// processes that start together end up with the same key.
 pub(super) fn generate(directory: &Path, path: &Path, entropy: &dyn Entropy) -> io::Result<()> {
-    let encoded = new_master_key(entropy);
-    let mut suffix = [0; 8];
-    entropy.fill(&mut suffix);
-    let temp_path = directory.join(format!("master.key.{}", HEXLOWER.encode(&suffix)));
-    let mut file = create_private_file(&temp_path)?;
-    file.write_all(encoded.expose().as_bytes())?;
-    file.sync_all()?;
-    let link_result = fs::hard_link(&temp_path, path);
-    fs::remove_file(&temp_path)?;
-    match link_result {
-        Err(error) if error.kind() != ErrorKind::AlreadyExists => Err(error),
+    match write_temporary(directory, new_master_key(entropy).expose().as_bytes())?.persist_noclobber(path) {
+        Err(failed) if failed.error.kind() != ErrorKind::AlreadyExists => Err(failed.error),
         _ => File::open(directory)?.sync_all(),
     }
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::model::Secret;
 use postern_identity::settings;
-use postern_identity::settings::{Field, ParseResult, expected, from_str, optional, setting};
+use postern_identity::settings::{Field, ParseResult, expected, optional, setting};
 use postern_store::{RedisSettings, without_tls};
 
 use super::parse::{self, duration, integer};
@@ -23,7 +23,7 @@ settings! {
         wait_replicas: Option<u32> = optional("redis.wait_replicas", integer(0..=10)).allow_integer(),
         /// Set this to `true` if your provider keeps the data of Redis through a crash without an append-only file, or
         /// hides its settings. Postern then no longer asks for `appendonly yes` and `appendfsync always`.
-        durable: bool = setting("redis.durable", "false", from_str("true or false")),
+        durable: bool = setting("redis.durable", "false", parse::from_str("true or false")),
         /// PEM file with the CA certificates to trust for Redis, instead of the system's CA certificates.
         ca_file: Option<PathBuf> = optional("redis.ca_file", parse::file),
         /// PEM file with a client certificate and its chain, if Redis requires a client certificate.

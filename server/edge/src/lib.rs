@@ -17,7 +17,7 @@
 //! | `body` | Discards any part of the request body that was not read |
 //!
 //! This crate may depend on `postern-identity`, `postern-web`, `postern-mfa-api`, the store, the configuration and the
-//! listener. The [`health`] probes also use `postern-backup` and the mail worker.
+//! listener. The [`health`] probes also use `postern-maintenance` and the mail worker.
 //!
 //! Tests are beside the code, and in `server/tests/http/web`.
 

@@ -7,9 +7,9 @@ use axum::extract::{ConnectInfo, State};
 use axum::{Extension, Json};
 use data_encoding::BASE64URL_NOPAD;
 use http::{HeaderMap, HeaderName, StatusCode};
-use postern_backup::Maintenance;
 use postern_core::model::Network;
 use postern_listener::{FORWARDED_FOR, TrustedProxies};
+use postern_maintenance::Maintenance;
 use serde::{Deserialize, Serialize};
 
 pub const PATH: &str = "/.well-known/postern-doctor";

@@ -8,7 +8,6 @@
 //! delay another. During an outage, and while the server throttles, [`MailHealth`] decides when the next attempt may
 //! start.
 
-use std::collections::btree_map::{BTreeMap, OccupiedEntry};
 use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
@@ -177,8 +176,6 @@ pub struct Queue {
     due: Arc<DueLanes>,
     health: Arc<MailHealth>,
     service_codes: Arc<Mutex<ServiceCodes>>,
-    /// The services' codes that are waiting for a retry, keyed by the time of the retry and the job's number.
-    service_retries: Arc<Mutex<BTreeMap<(Timestamp, u64), ServiceRequest>>>,
     options: QueueOptions,
 }
 
@@ -203,7 +200,6 @@ impl Queue {
             due,
             health: Arc::default(),
             service_codes: Arc::default(),
-            service_retries: Arc::default(),
             options,
         }
     }
@@ -232,7 +228,6 @@ impl Queue {
             let _ = timeout(MAX_WAIT_FOR_ATTEMPT, attempts.join()).await;
 
             while !shutdown.is_cancelled() {
-                self.requeue_service_code().await;
                 self.renew_waiting_code().await;
                 for (lane, workers) in &lanes {
                     // Log that emails are held up. The store has already logged the failure itself.
@@ -313,8 +308,8 @@ impl Queue {
         Ok(())
     }
 
-    /// Leases one due email code of the MFA API, and adds it to the waiting codes in [`ServiceCodes`]. Then starts to
-    /// deliver the waiting code whose turn it is, which need not be the code that was just leased.
+    /// Leases one due email code of the MFA API, and adds it to the waiting codes in [`ServiceCodes`]. Once the store
+    /// has no further one, starts to deliver the waiting code whose turn it is.
     async fn start_service_delivery(
         &self,
         worker: OwnedSemaphorePermit,
@@ -322,6 +317,10 @@ impl Queue {
         now: Timestamp,
     ) -> Result<(), StoreError> {
         self.lease_service_code(now).await?;
+        // Another service's code may be behind this one's backlog. During an outage, other instances keep their chance.
+        if self.due.contains(Lane::Service) && self.health.outage().is_none() {
+            return Ok(());
+        }
 
         let Some((job, email)) = self.service_codes.lock().start_delivery(self.clock.now()) else { return Ok(()) };
         // Start the next round at once, because more codes may be waiting.
@@ -535,46 +534,13 @@ impl Queue {
         if due < expires_at {
             result_counter("deferred").increment(1);
             self.source.on_status(email, DeliveryStatus::Queued, Some(failure)).await;
-            self.schedule_retry(job.id, email, due).await;
+            self.retry_store_call(|| self.store.postpone(job.id, due)).await;
         } else {
             result_counter("expired").increment(1);
             tracing::warn!(target: "postern::mail", to = ?email.to, %error, attempts = job.lease_count, "email dropped: it expires before its next attempt");
             self.source.on_status(email, DeliveryStatus::Expired, Some(failure)).await;
             self.finish(job.id).await;
         }
-    }
-
-    /// Schedules another attempt to deliver the email at `due`.
-    ///
-    /// For most emails, this just sets the job's due time in the store. For a code from the MFA API, the due time
-    /// already has another purpose: it makes the services take turns. The worker therefore keeps such a code leased
-    /// until `due`, and then [requeues](Self::requeue_service_code) it.
-    async fn schedule_retry(&self, job: JobId, email: &Email, due: Timestamp) {
-        let Some(request) = email.service_request.as_deref() else {
-            return self.retry_store_call(|| self.store.postpone(job, due)).await;
-        };
-
-        self.retry_store_call(|| self.store.postpone(job, due + self.options.lease)).await;
-        self.service_retries.lock().insert((due, job.number), request.clone());
-    }
-
-    /// Puts a service's code back into the queue, if its retry is due. If this fails or the process crashes, the code's
-    /// lease expires instead, and the code is retried once no other service code is waiting.
-    async fn requeue_service_code(&self) {
-        let now = self.clock.now();
-        let next =
-            self.service_retries.lock().first_entry().filter(|it| it.key().0 <= now).map(OccupiedEntry::remove_entry);
-        let Some(((due, number), request)) = next else { return };
-
-        // Leave the job alone if its lease has expired, because another instance may be delivering the code by now.
-        if now < due + self.options.lease
-            && let Err(error) =
-                self.store.postpone(JobId { lane: Lane::Service, number }, self.source.requeue(&request)).await
-        {
-            tracing::debug!(target: "postern::mail", %error, "failed to requeue a service's code");
-        }
-        // Marking the lane as due also wakes the worker, which then handles any further retries at once.
-        self.due.add(Lane::Service);
     }
 
     async fn finish(&self, job: JobId) {

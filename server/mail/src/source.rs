@@ -6,7 +6,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
-use postern_core::model::{Email, EmailKind, ServiceRequest, Timestamp, UserId};
+use postern_core::model::{Email, EmailKind, Timestamp, UserId};
 use postern_core::port::{DeliveryError, LeasedJob};
 use postern_identity::accounts::{AccountEditor, UserRepository};
 use postern_identity::email::{DeliveryStatus, EmailQueue};
@@ -38,12 +38,6 @@ pub trait EmailSource: Send + Sync + 'static {
 
     /// Called after each attempt, once the queue has been updated.
     async fn on_attempted(&self, _email: &Email, _result: Result<(), &DeliveryError>) {}
-
-    /// Returns the due time to give a service's code that has to be retried. This time places the code behind the other
-    /// waiting codes of the same service.
-    fn requeue(&self, _request: &ServiceRequest) -> Timestamp {
-        Timestamp::from_secs(0)
-    }
 
     /// Returns when any instance last delivered an email, to the minute.
     async fn last_sent_at(&self) -> Option<Timestamp> {
@@ -122,10 +116,6 @@ impl EmailSource for QueuedEmails {
         if result.is_ok() {
             best_effort("last email", self.emails.record_sent().await);
         }
-    }
-
-    fn requeue(&self, request: &ServiceRequest) -> Timestamp {
-        self.emails.requeue_for_service(request)
     }
 
     async fn last_sent_at(&self) -> Option<Timestamp> {

@@ -7,10 +7,11 @@ mod table;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
-use postern_backup::{OpenError, ValueKind, Values};
+use postern_backup::{ValueKind, Values};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Revision, StoredValue};
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
+use postern_maintenance::OpenError;
 use rmpv::Value;
 use zeroize::Zeroizing;
 

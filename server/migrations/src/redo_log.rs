@@ -124,8 +124,8 @@ impl RedoLog<'_> {
             Change::RemoveSum(key, sum) => {
                 self.store.tally(&Tally { key, delta: 0_i64.saturating_sub_unsigned(sum), limit: u64::MAX }).await?;
             }
-            Change::Queue(Job { lane, value, expires_at }) => {
-                commit.jobs.push(NewJob { lane, value, due: self.now, expires_at });
+            Change::Queue(Job { lane, value, expires_at, due }) => {
+                commit.jobs.push(NewJob { lane, value, due: due.unwrap_or(self.now), expires_at });
             }
             Change::Unqueue(lane, number) => self.store.finish(JobId { lane, number }).await?,
         }
@@ -140,7 +140,11 @@ impl RedoLog<'_> {
 
     async fn commit(&self, mut commit: Commit) -> Result<(), StoreError> {
         let expect = Expect::Revision(self.stamp);
-        commit.records.push(RecordChange { key: postern_backup::version_key(), expect, operation: Operation::Check });
+        commit.records.push(RecordChange {
+            key: postern_maintenance::version_key(),
+            expect,
+            operation: Operation::Check,
+        });
         if self.store.commit(commit, self.now).await?.is_done() { Ok(()) } else { Err(changed_meanwhile()) }
     }
 }

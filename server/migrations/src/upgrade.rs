@@ -11,20 +11,15 @@
 mod tests;
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
-use postern_backup::{
-    BackupSealer, OfflineBackup, OpenError, STORE_VERSION, Scratch, Stamp, State, ValueKind, Values, load_settled_time,
-    version_key,
-};
+use postern_backup::{BackupSealer, OfflineBackup, Scratch, ValueKind, Values};
 use postern_core::model::Timestamp;
-use postern_core::port::{
-    Cause, Checkpoint, Expect, Lane, LeasedJob, MAX_POSTPONEMENT, Scope, Store, StoreError, Write, WriteOutcome,
-};
+use postern_core::port::{Cause, Checkpoint, Expect, Lane, NewJob, Scope, Store, StoreError, Write, WriteOutcome};
 use postern_identity::long_job::JobProgress;
 use postern_identity::people::tables::rebuild_marker;
+use postern_maintenance::{OpenError, STORE_VERSION, Stamp, State, load_settled_time, version_key};
 use postern_store::{OpenStore, RawRedis, check_no_instances};
 use strum::IntoEnumIterator as _;
 
@@ -139,13 +134,18 @@ impl Upgrade {
     /// Fails if another process writes to the store, the store is full, or a step fails. If no value has changed by
     /// then, the store is left as it was found.
     pub async fn run(mut self, scratch: &Scratch, on_progress: impl Fn(JobProgress)) -> Result<()> {
+        // An earlier release has left this upgrade unfinished. Its log leads only to that release's version.
+        if self.found.state == State::Migrated && self.found.version < STORE_VERSION {
+            self.finish(self.found.version, &on_progress).await.context(UNFINISHED)?;
+            (self.found.state, self.first_names) = (State::Open, None);
+        }
         if self.found.state != State::Migrated
             && let Err(error) = self.prepare(scratch, &on_progress).await
         {
             let is_undone = !self.has_begun() && self.undo().await.is_ok();
             return Err(if is_undone { error.context(NotUpgraded) } else { error.context(UNFINISHED) });
         }
-        self.finish(on_progress).await.context(UNFINISHED)
+        self.finish(STORE_VERSION, on_progress).await.context(UNFINISHED)
     }
 
     /// Closes the store, and writes the redo log.
@@ -171,6 +171,9 @@ impl Upgrade {
         self.load_jobs(&jobs, &removals).await?;
 
         versions::migrate_with_jobs(&values, &jobs, self.found.version, &self.context)?;
+        if let Some(redis) = &self.redis {
+            versions::v15::keep_rollback(redis, &values).await?;
+        }
         values.insert(&rebuild_marker(), &record(REBUILD_AFTER_UPGRADE.to_vec(), None))?;
 
         self.keep_only_changes(&values, &removals).await?;
@@ -188,18 +191,13 @@ impl Upgrade {
             names.load_jobs(jobs).await?;
         }
 
-        // A lease is the only way to read a job. Seen from decades ago, no job has expired, and every job is so far
-        // ahead that it counts as due, unless it was leased at that same time. An interrupted run may have done so, which
-        // is why all jobs are first leased at yet another time.
-        for (time, is_reading) in [(EPOCH, false), (EPOCH + 2 * MAX_POSTPONEMENT, true)] {
-            for lane in Lane::iter() {
-                while let Some(leased) = self.store.lease(lane, time + Duration::from_millis(1), time).await? {
-                    let LeasedJob { id, value, expires_at, .. } = leased;
-                    if is_reading {
-                        let name = format!("job {:020}", id.number);
-                        jobs.insert(&name, &Job { lane, value, expires_at })?;
-                        removals.insert(&name, &Change::Unqueue(lane, id.number))?;
-                    }
+        for lane in Lane::iter() {
+            for page in 0.. {
+                let Some(page) = self.store.jobs(lane, page).await? else { break };
+                for (id, NewJob { value, due, expires_at, .. }) in page {
+                    let name = format!("job {:020}", id.number);
+                    jobs.insert(&name, &Job { lane, value, expires_at, due: Some(due) })?;
+                    removals.insert(&name, &Change::Unqueue(lane, id.number))?;
                 }
             }
         }
@@ -241,8 +239,8 @@ impl Upgrade {
         Ok(names.write_stamp(self.found).await?)
     }
 
-    async fn finish(mut self, on_progress: impl Fn(JobProgress)) -> Result<()> {
-        self.write_stamp(Stamp { version: STORE_VERSION, state: State::Migrated }).await?;
+    async fn finish(&mut self, version: u32, on_progress: impl Fn(JobProgress)) -> Result<()> {
+        self.write_stamp(Stamp { version, state: State::Migrated }).await?;
         if let Some(names) = &self.first_names {
             names.make_room().await?;
         }
@@ -250,7 +248,10 @@ impl Upgrade {
         if let Some(names) = &self.first_names {
             names.finish().await?;
         }
-        Ok(self.write_stamp(Stamp { version: STORE_VERSION, state: State::Open }).await?)
+        if let Some(redis) = self.redis.as_ref().filter(|_| version == STORE_VERSION) {
+            versions::v15::remove_counter(redis).await?;
+        }
+        Ok(self.write_stamp(Stamp { version, state: State::Open }).await?)
     }
 
     fn redo_log(&self) -> Result<RedoLog<'_>, StoreError> {

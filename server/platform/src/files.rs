@@ -1,9 +1,11 @@
 //! Creates files and directories that only their owner can open, and has other helpers for the file system.
 
 use std::fs::{self, DirBuilder, File};
-use std::io;
+use std::io::{self, Write as _};
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::Path;
+
+use tempfile::NamedTempFile;
 
 /// Creates a file for reading and writing, with mode 600.
 ///
@@ -12,6 +14,18 @@ use std::path::Path;
 /// Fails if the path exists, even as a symbolic link, or cannot be created.
 pub fn create_private_file(path: &Path) -> io::Result<File> {
     File::options().read(true).write(true).create_new(true).mode(0o600).open(path)
+}
+
+/// Writes and syncs a file with mode 600 in `dir`. It is removed again unless the caller gives it its name.
+///
+/// # Errors
+///
+/// Fails if the file cannot be written.
+pub fn write_temporary(dir: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
+    let mut file = NamedTempFile::new_in(dir)?;
+    file.write_all(bytes)?;
+    file.as_file().sync_all()?;
+    Ok(file)
 }
 
 /// Creates a directory and its missing parents, with mode 700. An existing directory keeps its mode.

@@ -6,8 +6,10 @@
 //!
 //! Tests are beside the code, and in `server/store/tests`, `server/tests/integration/store` and `server/tests/system`.
 
+mod config;
 mod embedded;
 mod error;
+mod garbage;
 mod instances;
 mod marker;
 mod open_store;
@@ -15,12 +17,13 @@ mod redis;
 mod reservations;
 mod timed;
 
+pub use self::config::StoreConfig;
 pub use self::embedded::{Change, ChangeLog, EmbeddedStore, JoinOnDrop, install_panic_hook};
 pub use self::error::OpenError;
-pub use self::instances::{InstanceLease, check_no_instances, has_instances};
+pub use self::instances::{InstanceLease, check_no_instances, has_instances, has_judging_instance};
 pub use self::marker::{marker_path, read_marker, write_marker};
-pub use self::open_store::{OpenStore, StoreConfig};
+pub use self::open_store::OpenStore;
 pub use self::redis::{
     JournalFeed, JournalPage, JournaledCommit, Poll, RawRedis, RawScan, Reads, RedisSessionRecords, RedisSettings,
-    RedisStore, Rollback, without_tls,
+    RedisStore, without_tls,
 };

@@ -2,11 +2,11 @@
 //! start.
 
 use std::fs::File;
-use std::io::{ErrorKind, Write as _};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use super::error::OpenError;
-use postern_platform::files::{create_private_dir, create_private_file, remove_if_exists};
+use postern_platform::files::{create_private_dir, write_temporary};
 
 const FILE_NAME: &str = "store-id";
 
@@ -42,13 +42,7 @@ pub fn write_marker(dir: &Path, identity: &str) {
 
 fn write_atomically(dir: &Path, path: &Path, identity: &str) -> std::io::Result<()> {
     create_private_dir(dir)?;
-    let temp_path = path.with_extension("new");
-    // Removes any leftover file, which could be a symlink planted by the directory's owner.
-    remove_if_exists(&temp_path)?;
-    let mut file = create_private_file(&temp_path)?;
-    file.write_all(format!("{identity}\n").as_bytes())?;
-    file.sync_all()?;
-    std::fs::rename(&temp_path, path)?;
+    write_temporary(dir, format!("{identity}\n").as_bytes())?.persist(path)?;
     File::open(dir)?.sync_all()
 }
 
@@ -63,7 +57,7 @@ mod tests {
         let dir = tempfile::tempdir().expect("a directory");
         let other = dir.path().join("other");
         std::fs::write(&other, "precious").expect("a file");
-        symlink(&other, marker_path(dir.path()).with_extension("new")).expect("a link");
+        symlink(&other, marker_path(dir.path())).expect("a link");
         write_marker(dir.path(), "1");
         assert_eq!(std::fs::read_to_string(&other).expect("a file"), "precious");
         assert_eq!(read_marker(dir.path()).expect("a file").as_deref(), Some("1"));

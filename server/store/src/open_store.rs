@@ -1,29 +1,20 @@
-//! Opens the configured storage backend, and provides backend-specific session storage and garbage collection.
+//! What a process needs of an open store beyond the port, and what differs there between the two stores.
 
-use std::os::unix::fs::{MetadataExt as _, lchown};
-use std::path::Path;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use futures::future::BoxFuture;
-use nix::unistd::Uid;
-use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Clock, IndexRange, Key, SessionRecords, Store, StoreError, StoreMemory, StoreStatus};
+use postern_core::engine::Loss;
+use postern_core::model::Timestamp;
+use postern_core::port::{
+    Classifier, Clock, IndexRange, Key, SessionRecords, Store, StoreError, StoreMemory, StoreStatus,
+};
+
+use postern_platform::SystemClock;
 
 use super::embedded::{ChangeLog, EmbeddedStore};
-use super::error::OpenError;
-use super::marker::marker_path;
-use super::redis::{JournalFeed, Poll, RawRedis, RedisSessionRecords, RedisSettings, RedisStore, Rollback, unusable};
+use super::redis::{JournalFeed, Poll, RawRedis, RedisSessionRecords, RedisStore};
 use super::timed::{TimedSessionRecords, TimedStore};
-
-/// How often the embedded store removes expired rows and flushes deferred writes.
-const SWEEP_INTERVAL: Duration = Duration::from_mins(1);
-
-/// The number of consecutive sweeps without a write after which the store counts as idle.
-const IDLE_SWEEPS: u32 = 5;
-
-/// The minimum number of sweeps between two compactions.
-const COOLDOWN_SWEEPS: u32 = 6 * 60;
 
 /// How often to check whether the database file was deleted or replaced.
 const FILE_CHECK_INTERVAL: Duration = Duration::from_secs(1);
@@ -31,107 +22,15 @@ const FILE_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// An open embedded or Redis store.
 #[derive(Clone)]
 pub struct OpenStore {
-    adapter: Adapter,
+    pub(crate) adapter: Adapter,
     /// The same store as `adapter`, as a trait object. If metrics are enabled, it is wrapped in a `TimedStore`.
-    store: Arc<dyn Store>,
+    pub(crate) store: Arc<dyn Store>,
 }
 
 #[derive(Clone)]
-enum Adapter {
+pub(crate) enum Adapter {
     Embedded(Arc<EmbeddedStore>),
     Redis(Arc<RedisStore>),
-}
-
-/// Which store to open.
-#[derive(Clone, Copy, Debug)]
-pub struct StoreConfig<'a> {
-    /// The data directory. It contains the embedded store's file, and the file `store-id`, which is used with Redis
-    /// too.
-    pub data_dir: &'a Path,
-    /// The URL of Redis, or `None` to use the embedded store.
-    pub redis_url: Option<&'a Secret<String>>,
-    pub redis: &'a RedisSettings,
-}
-
-impl<'a> StoreConfig<'a> {
-    /// Opens the configured store without retrying, for CLI commands.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the file is locked or damaged, or Redis is unreachable or unsuitable.
-    pub fn open(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
-        Box::pin(async move {
-            let store = self.open_for_upgrade().await?;
-            if let Adapter::Redis(redis) = &store.adapter {
-                redis.check_key_names().await?;
-            }
-            Ok(store)
-        })
-    }
-
-    /// Like [`open`](Self::open), but accepts a Redis whose keys have other names. Such a store looks empty.
-    pub fn open_for_upgrade(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
-        Box::pin(self.open_with(RedisSettings { start_wait: Duration::ZERO, ..self.redis.clone() }))
-    }
-
-    /// Opens the configured store for serving: waits up to `redis.start_wait` for Redis, and checks its setup.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store cannot be [opened](Self::open) in that time, or Redis would refuse requests.
-    pub fn open_with_retry(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
-        Box::pin(async move {
-            let store = self.open_with(self.redis.clone()).await?;
-            if let Adapter::Redis(redis) = &store.adapter {
-                redis.check_key_names().await?;
-                redis.check_setup().await?;
-            }
-            Ok(store)
-        })
-    }
-
-    async fn open_with(self, redis: RedisSettings) -> Result<OpenStore, OpenError> {
-        let Some(url) = self.redis_url else {
-            let store = Arc::new(EmbeddedStore::open(self.data_dir)?);
-            return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
-        };
-        let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
-        redis.primaries.load_replicas().await.map_err(|error| unusable(error.into_reason()))?;
-        Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
-    }
-
-    /// Whether several processes can use the store at the same time.
-    pub fn is_shared(self) -> bool {
-        self.redis_url.is_some()
-    }
-
-    /// Returns whether the store already exists. Always `true` for Redis.
-    pub fn exists(self) -> bool {
-        self.is_shared() || EmbeddedStore::path_in(self.data_dir).exists()
-    }
-
-    /// Gives the store's files the same owner as the data directory, after a command ran as root. Does not follow symlinks,
-    /// to prevent privilege escalation.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the directory cannot be inspected, or an owner cannot be changed.
-    pub fn chown_files(self) -> std::io::Result<()> {
-        if !Uid::effective().is_root() {
-            return Ok(());
-        }
-
-        let owner = std::fs::metadata(self.data_dir)?;
-        for path in [EmbeddedStore::path_in(self.data_dir), marker_path(self.data_dir)] {
-            match std::fs::symlink_metadata(&path) {
-                Ok(file) if (file.uid(), file.gid()) != (owner.uid(), owner.gid()) => {
-                    lchown(&path, Some(owner.uid()), Some(owner.gid()))?;
-                }
-                _ => {}
-            }
-        }
-        Ok(())
-    }
 }
 
 impl OpenStore {
@@ -159,17 +58,16 @@ impl OpenStore {
         }
     }
 
-    /// Tells the store which records decide who gets in. If Redis loses a confirmed change to one of them, the portal
-    /// [closes](Self::unless_closed).
-    pub fn set_access_records(&self, decides_access: fn(&Key) -> bool) {
-        if let Adapter::Redis(redis) = &self.adapter {
-            redis.set_access_records(decides_access);
-        }
+    /// Gives each further commit its class. Until then, as in a restore or an upgrade, all are bookkeeping.
+    pub fn set_classifier(&self, classifier: Classifier) {
+        match &self.adapter {
+            Adapter::Embedded(store) => store.classifier.get_or_init(|| classifier),
+            Adapter::Redis(redis) => redis.watch.classifier.get_or_init(|| classifier),
+        };
     }
 
-    /// Returns the answer to a request, or `None` if the portal is *closed*: it admits nobody, because a
-    /// [rollback](Self::rollback) has lost a change to an [access record](Self::set_access_records). This normally
-    /// takes no round trip.
+    /// Returns the answer to a request, or `None` if the [verdict](Self::check_loss) has closed the portal. This
+    /// normally takes no round trip.
     pub async fn unless_closed<F: Future>(&self, answer: F) -> Option<F::Output> {
         if self.is_closed().await {
             return None;
@@ -181,8 +79,8 @@ impl OpenStore {
 
     async fn is_closed(&self) -> bool {
         match &self.adapter {
-            Adapter::Embedded(_) => false,
-            Adapter::Redis(redis) => redis.may_have_lost_access_change().await,
+            Adapter::Embedded(store) => store.is_closed.load(Ordering::Relaxed),
+            Adapter::Redis(redis) => redis.is_closed().await,
         }
     }
 
@@ -236,37 +134,19 @@ impl OpenStore {
         }
     }
 
-    /// Returns the latest *rollback* on Redis, which is a loss of commits that had been confirmed. Returns `None` if
-    /// there was none, or if an operator has accepted the loss.
+    /// Returns the verdict on a loss, and obeys it from now on. On Redis, this first adds what this process has seen.
     ///
     /// # Errors
     ///
-    /// Fails if Redis is unavailable.
-    pub async fn rollback(&self) -> Result<Option<Rollback>, StoreError> {
+    /// Fails if the store is unavailable.
+    pub async fn check_loss(&self) -> Result<Option<Loss>, StoreError> {
         match &self.adapter {
-            Adapter::Embedded(_) => Ok(None),
-            Adapter::Redis(redis) => redis.rollback().await,
-        }
-    }
-
-    /// Returns whether a recorded [rollback](Self::rollback) keeps the portal closed.
-    pub async fn has_lost_access_change(&self) -> Result<bool, StoreError> {
-        Ok(self.rollback().await?.is_some_and(|rollback| rollback.has_lost_access_change))
-    }
-
-    /// Records a [rollback](Self::rollback) that closes the portal. The embedded store keeps no such record.
-    pub async fn record_lost_access_change(&self, now: Timestamp) -> Result<(), StoreError> {
-        match &self.adapter {
-            Adapter::Embedded(_) => Ok(()),
-            Adapter::Redis(redis) => redis.record_lost_access_change(now).await,
-        }
-    }
-
-    /// Clears the recorded [rollback](Self::rollback), so that it is no longer reported.
-    pub async fn forget_rollback(&self) -> Result<(), StoreError> {
-        match &self.adapter {
-            Adapter::Embedded(_) => Ok(()),
-            Adapter::Redis(redis) => redis.forget_rollback().await,
+            Adapter::Embedded(store) => {
+                let loss = Loss::load(&**store, SystemClock.now()).await?;
+                store.is_closed.store(loss.as_ref().is_some_and(|loss| loss.is_closed), Ordering::Relaxed);
+                Ok(loss)
+            }
+            Adapter::Redis(redis) => redis.check_loss().await,
         }
     }
 
@@ -274,7 +154,7 @@ impl OpenStore {
     /// whether `index` has entries. The keys of the record and the index must be identity data (see
     /// `Key::is_identity_data`).
     ///
-    /// On Redis, this takes a single command, which also reads the total number of commits. This process can then
+    /// On Redis, this takes a single command, which also reads the numbers of the last commits. This process can then
     /// notice if Redis loses a commit, even when the process that made the commit has exited.
     pub async fn poll(&self, record: &Key, index: &IndexRange, now: Timestamp) -> Result<Poll, StoreError> {
         match &self.adapter {
@@ -282,7 +162,7 @@ impl OpenStore {
                 due_lanes: store.reader.due_lanes(now).await?,
                 revision: store.load(record, now).await?.map(|record| record.revision),
                 has_entries: !store.range(index, now).await?.is_empty(),
-                rollback: None,
+                loss: self.check_loss().await?,
             }),
             Adapter::Redis(redis) => redis.poll(record, index, now).await,
         }
@@ -369,67 +249,5 @@ impl OpenStore {
         {
             tracing::warn!(%error, "deferred writes could not be flushed");
         }
-    }
-
-    /// Periodically removes expired rows from the embedded store and syncs its deferred writes to the disk. With Redis,
-    /// this returns at once, because Redis removes expired keys itself.
-    pub async fn run_garbage_collector(self, clock: Arc<dyn Clock>) {
-        let Adapter::Embedded(store) = &self.adapter else { return };
-        let mut ticks = tokio::time::interval(SWEEP_INTERVAL);
-        let mut schedule = CompactionSchedule::default();
-
-        loop {
-            ticks.tick().await;
-            if schedule.is_due(store.was_idle()) {
-                match store.compact().await {
-                    Ok(0) => {}
-                    Ok(bytes) => tracing::info!(bytes, "the file of the embedded store was compacted"),
-                    Err(error) => tracing::warn!(%error, "the embedded store could not be compacted"),
-                }
-            }
-
-            match store.sweep(clock.now()).await {
-                Ok(0) => {}
-                Ok(swept) => tracing::debug!(swept, "expired rows were removed"),
-                Err(error) => tracing::warn!(%error, "expired rows could not be removed"),
-            }
-            self.flush().await;
-        }
-    }
-}
-
-/// Decides when to compact the file: after [`IDLE_SWEEPS`] consecutive sweeps without a write, but not within
-/// [`COOLDOWN_SWEEPS`] sweeps of the last compaction.
-#[derive(Debug, Default)]
-struct CompactionSchedule {
-    idle: u32,
-    cooldown: u32,
-}
-
-impl CompactionSchedule {
-    fn is_due(&mut self, was_idle: bool) -> bool {
-        self.idle = if was_idle { self.idle + 1 } else { 0 };
-        self.cooldown = self.cooldown.saturating_sub(1);
-        let is_due = self.idle >= IDLE_SWEEPS && self.cooldown == 0;
-        if is_due {
-            *self = Self { idle: 0, cooldown: COOLDOWN_SWEEPS };
-        }
-        is_due
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn compaction_requires_idle_period_and_cooldown() {
-        let mut schedule = CompactionSchedule::default();
-        assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
-        assert!(!schedule.is_due(false), "a write resets the idle count");
-        assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
-        assert!(schedule.is_due(true));
-        assert!((1..COOLDOWN_SWEEPS).all(|_| !schedule.is_due(true)));
-        assert!(schedule.is_due(true));
     }
 }

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use postern_backup::Timekeeper;
+use postern_maintenance::Timekeeper;
 use tokio::time::{Instant, sleep};
 
 use crate::tasks::Tasks;

@@ -1,7 +1,7 @@
 //! The background tasks of a running server. This crate decides when each task runs, while the feature crates implement
 //! what it does.
 //!
-//! It may depend on the stores, and on the services of `postern-admin`, `postern-backup` and the crates that those use.
+//! It may depend on the stores, and on the services of `postern-admin`, `postern-maintenance` and what those use.
 //!
 //! It has no tests of its own. The tests in `server/tests` run it as part of the server.
 

@@ -10,6 +10,7 @@ use postern_applications::tables::marker;
 use postern_core::port::{Clock, Lane, Order};
 use postern_identity::accounts::AccountEditor;
 use postern_identity::audit::{AuditLog, pending_range};
+use postern_maintenance::explain_loss;
 use postern_store::OpenStore;
 use strum::IntoEnumIterator as _;
 use tokio::time::sleep;
@@ -34,16 +35,16 @@ impl Poller {
     pub async fn run(self) {
         let marker = marker().untyped();
         let pending_events = pending_range(Order::Ascending, None, 1);
-        let mut logged_rollback = None;
+        let mut logged_loss = None;
 
         loop {
             let now = self.clock.now();
             let refreshed = match self.store.poll(&marker, &pending_events, now).await {
                 Ok(poll) => {
-                    if let Some(reason) = poll.rollback.as_ref().filter(|_| poll.rollback != logged_rollback) {
-                        tracing::error!(%reason, "the store lost confirmed changes");
+                    if let Some(loss) = poll.loss.as_ref().filter(|_| poll.loss != logged_loss) {
+                        tracing::error!(reason = explain_loss(loss), "the store lost confirmed changes");
                     }
-                    logged_rollback = poll.rollback;
+                    logged_loss = poll.loss;
 
                     self.wake(poll.due_lanes, poll.has_entries);
                     self.registry.refresh_if_changed(poll.revision, now).await

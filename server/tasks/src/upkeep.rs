@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use postern_admin::upkeep::Upkeep;
-use postern_backup::Maintenance;
 use postern_core::metrics::best_effort;
 use postern_identity::schedule::Schedule;
+use postern_maintenance::Maintenance;
 use postern_platform::telemetry::RateLimit;
 use tokio::time::{sleep, timeout};
 

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use postern::app::{App, Platform};
+use postern::app::App;
+use postern::open::Platform;
 use postern_app::Services;
 use postern_config::{Config, ConfigSources, ConnectionLimits};
 use postern_core::port::{Clock as _, Expect, Key, LoadedRecord, Store, Write};

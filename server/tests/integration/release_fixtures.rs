@@ -22,7 +22,7 @@ mod verify;
 
 use std::fs;
 
-use postern_backup::STORE_VERSION;
+use postern_maintenance::STORE_VERSION;
 
 use self::fixture::{BACKUP_FILE, BACKUP_FOLDER, Fixture, StoreKind};
 use self::installation::Installation;
@@ -93,7 +93,7 @@ mod slow {
         };
     }
 
-    /// For every version but the current one, which has no upgrade to interrupt.
+    /// For the last release, and for each layout of the stores. The steps run on a copy, so a kill cannot tell them apart.
     macro_rules! kills {
         ($version:literal) => {
             test!(killed_upgrade_of_embedded_store, interrupted::verify_kills($version, Embedded));
@@ -123,15 +123,16 @@ mod slow {
 
     versions! {
         v1 = 1: kills;
-        v3 = 3: kills, backups;
+        v3 = 3: backups;
         v5 = 5: kills, backups, cluster;
-        v7 = 7: kills, backups;
-        v8 = 8: kills, backups;
-        v9 = 9: kills, backups;
+        v7 = 7: backups;
+        v8 = 8: backups;
+        v9 = 9: backups;
         v10 = 10: kills, backups, cluster;
-        v11 = 11: kills, backups;
+        v11 = 11: backups;
         v12 = 12: kills, backups, cluster;
-        v13 = 13: kills, backups, redis_journal;
+        v13 = 13: backups, redis_journal;
         v14 = 14: kills, backups, cluster, redis_journal;
+        v15 = 15: backups, redis_journal;
     }
 }

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use postern_backup::version_key;
 use postern_core::port::Clock as _;
+use postern_maintenance::version_key;
 use postern_platform::SystemClock;
 use testkit::Phone;
 use testkit::browser::{Browser, TestResponse};

@@ -4,12 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_applications::Registry;
-use postern_backup::stage_demo_marker;
 use postern_core::engine::InternalError;
 use postern_core::model::UserId;
 use postern_core::port::{Expect, Revision};
 use postern_identity::Backend;
 use postern_identity::audit::{AuditEvent, AuditLog};
+use postern_maintenance::stage_demo_marker;
 use postern_management::ManagementError;
 use tokio::sync::Mutex;
 

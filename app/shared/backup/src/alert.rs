@@ -12,7 +12,7 @@ use postern_identity::email::{BackupStep, backup_alert};
 use postern_identity::schedule::tables::failing_backups;
 use serde::{Deserialize, Serialize};
 
-use super::service::Maintenance;
+use super::backup::Backups;
 
 /// How long backups must have failed before the administrators are emailed.
 const ALERT_DELAY: Duration = Duration::from_hours(24);
@@ -28,7 +28,7 @@ struct FailingBackups {
     is_announced: bool,
 }
 
-impl Maintenance {
+impl Backups {
     /// Records that a step of a scheduled backup has failed. If nothing has succeeded for a day, this also emails the
     /// administrators. The same commit marks the email as sent, so that no other instance repeats it.
     pub async fn record_backup_failure(&self, step: BackupStep) -> Result<(), InternalError> {

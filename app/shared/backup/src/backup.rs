@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use data_encoding::BASE64;
 use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
-use postern_core::engine::Result;
+use postern_core::engine::{History, Result, Witness};
 use postern_core::metrics;
 use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{
@@ -12,13 +13,12 @@ use postern_core::port::{
 };
 use postern_core::seal::{MasterBytes, Sealer};
 use postern_identity::people::tables::is_derived;
-use postern_identity::portal_key;
+use postern_identity::{IdentityServices, portal_key};
 
-use super::damage::{is_damaged, placeholders};
-use super::history::{History, last_commit};
-use super::service::{Maintenance, NotReady};
-use super::tables;
-use super::version::{OpenError, Stamp, State, version_key, write_version};
+use postern_maintenance::damage::{is_damaged, placeholders};
+use postern_maintenance::tables;
+use postern_maintenance::{Maintenance, NotReady};
+use postern_maintenance::{OpenError, Stamp, State, version_key, write_version};
 
 /// Authenticates backups and journals by encrypting their hashes with the master key.
 #[derive(Clone)]
@@ -43,6 +43,18 @@ impl BackupSealer {
         self.sealer.open(&backup_seal_key(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
     }
 
+    /// Encrypts witnesses for the header of a backup, which can then prove a loss without being read to its end.
+    pub fn seal_witnesses(&self, witnesses: &[Witness]) -> String {
+        let plaintext = serde_json::to_vec(witnesses).unwrap_or_default();
+        BASE64.encode(&self.sealer.seal(&portal_key("witnesses"), &plaintext, &*self.entropy))
+    }
+
+    /// Returns `None` unless one of the master keys has encrypted `sealed`.
+    pub fn open_witnesses(&self, sealed: &str) -> Option<Vec<Witness>> {
+        let plaintext = self.sealer.open(&portal_key("witnesses"), &BASE64.decode(sealed.as_bytes()).ok()?).ok()?;
+        serde_json::from_slice(&plaintext).ok()
+    }
+
     /// Returns whether a value is a record that cannot be decrypted. A restore has to take such a record from an
     /// earlier backup.
     pub fn is_damaged_record(&self, StoredValue { key, content }: &StoredValue) -> bool {
@@ -65,7 +77,26 @@ impl BackupSealer {
     }
 }
 
-impl Maintenance {
+/// Backs up the store of an open portal, and completes its restore.
+#[derive(Clone)]
+pub struct Backups {
+    pub(super) identity: IdentityServices,
+    pub(super) maintenance: Maintenance,
+}
+
+impl Backups {
+    pub fn new(identity: &IdentityServices, maintenance: Maintenance) -> Self {
+        Self { identity: identity.clone(), maintenance }
+    }
+
+    pub fn store(&self) -> &dyn Store {
+        self.maintenance.store()
+    }
+
+    pub fn store_identity(&self) -> &str {
+        self.maintenance.store_identity()
+    }
+
     /// Begins a backup. Returns the store's history, and a stream of pages of stored values, which stay encrypted. The
     /// first page holds only the log of checkpoints, so that a backup's history can be read without reading the whole
     /// file.
@@ -74,13 +105,12 @@ impl Maintenance {
     ///
     /// Fails if the store was replaced, or has just been emptied.
     pub async fn backup(&self) -> Result<(History, impl Stream<Item = Result<Vec<StoredValue>>> + use<>)> {
-        self.check_identity().await.map_err(|error| match error {
+        self.maintenance.check_identity().await.map_err(|error| match error {
             NotReady::Store(reason) => StoreError::Unavailable(reason),
             error => StoreError::WrongState(error.to_string()),
         })?;
 
-        let _turn = self.backup_start.lock().await;
-        self.add_checkpoint(self.last_commit().await?).await;
+        self.add_checkpoint().await;
 
         let bounds = self.identity.backend.time_bounds();
         let scan = self.identity.backend.store.scan(Scope::Snapshot, bounds.earliest).await?;
@@ -93,11 +123,6 @@ impl Maintenance {
 
         let first_page = Ok(vec![history.to_log()]);
         Ok((history, stream::iter([first_page]).chain(pages)))
-    }
-
-    /// Returns the number of the store's last commit, or `None` if it has not numbered any.
-    pub async fn last_commit(&self) -> Result<Option<u64>, StoreError> {
-        last_commit(&*self.identity.backend.store, self.identity.now()).await
     }
 
     pub async fn history(&self) -> Result<History, StoreError> {
@@ -128,8 +153,8 @@ impl Maintenance {
 
     /// Logs a checkpoint, which is a random id that distinguishes this store from copies that were made earlier. A
     /// failure is only logged, so that a full store can still be opened and backed up.
-    pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
-        let checkpoint = Checkpoint::new(&*self.identity.backend.entropy, last_commit, Cause::Routine).log_entry();
+    pub async fn add_checkpoint(&self) {
+        let checkpoint = Checkpoint::new(&*self.identity.backend.entropy, None, Cause::Routine).log_entry();
         metrics::best_effort(
             "backup checkpoint",
             self.identity.backend.store.append(checkpoint, self.identity.now()).await,
@@ -181,7 +206,7 @@ pub fn is_unique_key(key: &Key) -> bool {
     key.name().starts_with("account-of-")
 }
 
-/// Reverses [`Maintenance::mark_moved`].
+/// Reverses [`Backups::mark_moved`].
 pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
     let Some(found) = store.load(&version_key(), now).await? else { return Ok(()) };
     let Some(Stamp { version, state: State::Moved }) = Stamp::parse(&found.value) else { return Ok(()) };

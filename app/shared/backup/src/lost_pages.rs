@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use postern_core::port::{Content, Key, StoredValue};
 
 use super::backup::BackupSealer;
-use super::damage::placeholder;
 use super::restore::{VaultPages, vault_of};
+use postern_maintenance::damage::placeholder;
 
 /// Compares the pages that the vaults of a backup list with the pages that the backup has.
 pub struct LostPages {

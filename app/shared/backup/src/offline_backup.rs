@@ -2,16 +2,11 @@
 //! version of the store.
 
 use futures::stream::{BoxStream, StreamExt as _};
-use postern_core::engine::records;
 use postern_core::model::Timestamp;
 use postern_core::port::{Scope, Store, StoreError, StoredValue};
-use postern_core::rules::settling::Settling;
-use postern_core::seal::Sealer;
+use postern_maintenance::{Facts, STORE_VERSION, Stamp, load_settled_time};
 
 use super::backup::{BackupSealer, backed_up_pages};
-use super::inspection::Facts;
-use super::tables::clock;
-use super::version::{STORE_VERSION, Stamp};
 
 /// A backup of a store that no process writes to while the backup runs.
 pub struct OfflineBackup<'a> {
@@ -39,14 +34,5 @@ impl OfflineBackup<'_> {
         let position = scan.position();
         let release = if store_version == STORE_VERSION { env!("CARGO_PKG_VERSION") } else { "of another version" };
         Ok(Self { store_version, release, identity, position, sealer, pages: backed_up_pages(scan, bounds).boxed() })
-    }
-}
-
-/// Gives a store that no portal has opened its settled time. There is none until a portal has served the store.
-pub async fn load_settled_time(store: &dyn Store, sealer: &Sealer, now: Timestamp) {
-    if let Ok(Some(record)) = store.load(&clock(), now).await
-        && let Ok(settling) = records::open::<Settling>(sealer, &clock(), &record.value)
-    {
-        store.settled_time().set(settling.time());
     }
 }

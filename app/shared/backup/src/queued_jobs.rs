@@ -3,7 +3,8 @@
 //! A scan does not see the job queue, so each job travels as a record. The restore writes that record like any other,
 //! and then turns it into a job again.
 
-use std::time::Duration;
+use std::ops::Deref;
+use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
 use futures::future::try_join_all;
@@ -11,63 +12,48 @@ use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::Result;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Content, Key, Lane, LeasedJob, LoadedRecord, NewJob, Revision, Scan, Scope, Store, StoreError, StoredValue,
+    Content, Key, Lane, LoadedRecord, NewJob, Revision, Scan, Scope, Store, StoreError, StoredValue,
 };
-use postern_identity::MAX_CONCURRENT_WRITES;
 use strum::IntoEnumIterator as _;
 
-use super::backup::BackupSealer;
-use super::service::Maintenance;
+use super::backup::{BackupSealer, Backups};
 
 /// The name of each record that holds a job. Its plaintext is the [`label`] of the lane followed by the job's data, and
 /// it expires when the job does.
 const RECORD_NAME: &str = "queued-job";
 
-impl Maintenance {
+impl Backups {
     /// Returns what a move takes along in addition to a [backup](Self::backup): the queued jobs, and the emails that a
     /// portal without a mail server holds. No portal may be running.
     pub fn waiting_emails_and_jobs(&self) -> impl Stream<Item = Result<Vec<StoredValue>>> + use<> {
         let now = self.identity.now();
-        let jobs = stream::try_unfold(self.clone(), move |maintenance| async move {
-            let page = next_page(&*maintenance.identity.backend.store, &maintenance.backup_sealer(), now).await?;
-            Ok::<_, StoreError>(page.map(|page| (page, maintenance)))
-        });
+        let jobs = pages(Arc::clone(&self.identity.backend.store), self.backup_sealer());
 
         let held_emails =
-            stream::try_unfold((self.clone(), None::<Box<dyn Scan>>), move |(maintenance, scan)| async move {
+            stream::try_unfold((self.clone(), None::<Box<dyn Scan>>), move |(backups, scan)| async move {
                 let mut scan = match scan {
                     Some(scan) => scan,
-                    None => maintenance.identity.backend.store.scan(Scope::Everything, now).await?,
+                    None => backups.identity.backend.store.scan(Scope::Everything, now).await?,
                 };
                 let Some(mut page) = scan.next().await? else { return Ok::<_, StoreError>(None) };
                 page.retain(|value| value.key.is_unbacked());
-                Ok(Some((page, (maintenance, Some(scan)))))
+                Ok(Some((page, (backups, Some(scan)))))
             });
         jobs.chain(held_emails).err_into()
     }
 }
 
-/// Returns the records for the next few jobs in the queue, whether or not those jobs are due. Call this with the same
-/// `now` until it returns `None`. The jobs stay in the queue, and become due at once.
-pub(super) async fn next_page(
-    store: &dyn Store,
-    sealer: &BackupSealer,
-    now: Timestamp,
-) -> Result<Option<Vec<StoredValue>>, StoreError> {
-    // A lease is the only way to read a job. Seen from decades ago, no job has expired, and every job is so far ahead
-    // that it counts as due. A job is returned only once, because its lease ends too soon to count as far ahead.
-    let long_ago = Timestamp::from_millis(now.as_millis() / 2);
-    let until = long_ago + Duration::from_millis(1);
-
-    let mut page = Vec::new();
-    for lane in Lane::iter() {
-        while page.len() < MAX_CONCURRENT_WRITES
-            && let Some(job) = store.lease(lane, until, long_ago).await?
-        {
-            page.push(to_record(&job, sealer));
-        }
-    }
-    Ok((!page.is_empty()).then_some(page))
+/// Returns a record for each job in the queue, whether or not it is due. The jobs stay in the queue.
+pub(super) fn pages<'a>(
+    store: impl Deref<Target = dyn Store> + Clone + 'a,
+    sealer: BackupSealer,
+) -> impl Stream<Item = Result<Vec<StoredValue>, StoreError>> + 'a {
+    let jobs = stream::iter(Lane::iter()).flat_map(move |lane| {
+        stream::try_unfold((store.clone(), 0), move |(store, page)| async move {
+            Ok(store.jobs(lane, page).await?.map(|jobs| (jobs, (store, page + 1))))
+        })
+    });
+    jobs.map_ok(move |jobs| jobs.iter().map(|(_, job)| to_record(job, &sealer)).collect())
 }
 
 #[expect(clippy::disallowed_methods, reason = "defines a store key")]
@@ -79,13 +65,13 @@ fn label(lane: Lane) -> Vec<u8> {
     format!("{lane:?} ").into_bytes()
 }
 
-fn to_record(job: &LeasedJob, BackupSealer { sealer, entropy }: &BackupSealer) -> StoredValue {
+fn to_record(job: &NewJob, BackupSealer { sealer, entropy }: &BackupSealer) -> StoredValue {
     let key = key_in(&format!("job-{}", HEXLOWER.encode(&entropy.id::<[u8; 16]>())));
-    let value = sealer.seal(&key, &[&label(job.id.lane)[..], &job.value].concat(), &**entropy);
+    let value = sealer.seal(&key, &[&label(job.lane)[..], &job.value].concat(), &**entropy);
     StoredValue { key, content: Content::Record(LoadedRecord { value, revision: Revision(1) }, Some(job.expires_at)) }
 }
 
-/// Replaces each record from [`next_page`] that `store` has with its job.
+/// Replaces each record from [`pages`] that `store` has with its job.
 pub(super) async fn requeue(store: &dyn Store, sealer: &BackupSealer, now: Timestamp) -> Result<(), StoreError> {
     let mut scan = store.scan(Scope::Named(RECORD_NAME.to_owned()), now).await?;
     while let Some(page) = scan.next().await? {

@@ -99,7 +99,7 @@ impl Values {
         })
     }
 
-    pub(super) fn has_record(&self, key: &Key) -> Result<bool> {
+    pub fn has_record(&self, key: &Key) -> Result<bool> {
         Ok(self.get(key, ValueKind::Record)?.is_some())
     }
 

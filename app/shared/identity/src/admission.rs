@@ -80,7 +80,7 @@ pub async fn admit(
     if !backend.settings.sign_up.allows(address) {
         return Err(Refusal::SignUpClosed.into());
     }
-    if backend.exists(&tables::emptied_marker()).await? {
+    if backend.loss().await?.is_some_and(|loss| loss.is_emptied) {
         return Err(StoreError::WrongState("it was emptied, so nobody can sign up".to_owned()).into());
     }
     if repository.is_subaddress_of_disabled_account(address).await? {

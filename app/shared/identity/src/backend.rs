@@ -5,7 +5,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::engine::{InternalError, RecordKey, Records, Transaction, TransactionBody};
+use postern_core::engine::{InternalError, Loss, RecordKey, Records, Transaction, TransactionBody};
 use postern_core::metrics;
 use postern_core::model::{Network, TimeBounds, Timestamp};
 use postern_core::port::{
@@ -98,6 +98,11 @@ impl Backend {
     pub async fn get_sealed_pair(&self, keys: [Key; 2]) -> Result<[Option<LoadedRecord>; 2], InternalError> {
         let records = self.store.load_each(&keys, self.now()).await?;
         Ok(records.try_into().map_err(|_| StoreError::Unavailable("expected two records".to_owned()))?)
+    }
+
+    /// Returns the verdict on a loss of data, unless the store is fine.
+    pub async fn loss(&self) -> Result<Option<Loss>, InternalError> {
+        Ok(Loss::load(&*self.store, self.now()).await?)
     }
 
     /// Returns whether there is a record, even an unreadable one.

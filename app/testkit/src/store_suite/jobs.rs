@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use postern_core::model::Timestamp;
-use postern_core::port::{JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
+use postern_core::port::{Commit, JOBS_PER_PAGE, JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
 use strum::IntoEnumIterator as _;
 
 use super::{MILLISECOND, MINUTE, NOW, SharedStore, run_concurrently};
@@ -284,4 +284,19 @@ pub async fn job_outlasts_a_clock_that_is_ahead(store: SharedStore) {
 
     assert_eq!(lease(&store, NOW + MINUTE * 120).await, None);
     assert_eq!(expect_lease(&store, NOW).await.value, [1]);
+}
+
+pub async fn listing_pages_through_a_lane_and_changes_nothing(store: SharedStore) {
+    let due = |number: usize| NOW + MILLISECOND * u32::try_from(number).expect("a small number");
+    let jobs: Vec<_> = (0..=JOBS_PER_PAGE).map(|it| job(Lane::Urgent, vec![1], NOW + MINUTE, due(it))).collect();
+    let commit = Commit { jobs: jobs.iter().rev().cloned().collect(), ..Commit::default() };
+    assert!(store.commit(commit, NOW).await.expect("store call").is_done());
+
+    let page = async |lane, page| store.jobs(lane, page).await.expect("store call");
+    let listed = [page(Lane::Urgent, 0).await, page(Lane::Urgent, 1).await].map(Option::unwrap_or_default).concat();
+    assert!(listed.iter().map(|(_, job)| job).eq(&jobs));
+    assert_eq!((page(Lane::Urgent, 2).await, page(Lane::Logout, 0).await), (None, None));
+
+    let first = expect_lease(&store, NOW).await;
+    assert_eq!((first.id, first.lease_count), (listed[0].0, 1));
 }

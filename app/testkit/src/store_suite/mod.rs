@@ -135,6 +135,7 @@ macro_rules! store_suite {
             }
             jobs {
                 jobs_are_leased_in_order,
+                listing_pages_through_a_lane_and_changes_nothing,
                 leased_job_is_hidden_until_its_lease_expires,
                 lease_tells_whether_its_lane_has_another_due_job,
                 each_lease_increments_lease_count,

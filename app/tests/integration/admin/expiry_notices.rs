@@ -69,7 +69,7 @@ async fn notice_is_repeated_after_a_restore_which_may_have_lost_it() {
     let backup = back_up(&app.portal, app.now()).await;
     let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
     let restored = app.second_instance().await;
-    restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
+    restored.portal.backups.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
 
     assert_eq!(notices(&restored).await.len(), 1);
 }

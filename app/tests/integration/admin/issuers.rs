@@ -167,7 +167,7 @@ async fn restore_repeats_the_withdrawal_of_a_former_admin() {
     let store = Arc::new(MemoryStore::default());
     let report = restore_over(&*store, &backup, app.now()).await.expect("a restore");
     let restored = app.over(store).await;
-    restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
+    restored.portal.backups.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
     let status = async || restored.portal.admin.inspection().account(&GRACE).await.done().status;
     assert_eq!(status().await, AccountStatus::Invited);
 

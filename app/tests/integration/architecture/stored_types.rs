@@ -8,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_backup::STORE_VERSION;
+use postern_maintenance::STORE_VERSION;
 
 use super::{code, is_identifier_char, product_code, read, repository};
 
@@ -193,7 +193,7 @@ fn stored_types_are_those_of_the_last_release_or_have_a_new_version() {
 
     assert!(
         STORE_VERSION > version || current == released,
-        "stored types have changed since {release}: add a migration to app/shared/backup/src/migrations.rs, even without steps. \
+        "stored types have changed since {release}: add a migration to server/migrations/src/versions, even without steps. \
          Edit stored_types.txt only if no stored byte changes.\nbefore: {:#?}\nafter: {:#?}",
         &released - &current,
         &current - &released,

@@ -12,7 +12,7 @@ use crate::harness::{ADA, TestApp, sign_in_admin};
 const DAY: Duration = Duration::from_hours(24);
 
 async fn fail(app: &TestApp) {
-    app.portal.maintenance.record_backup_failure(BackupStep::Write).await.expect("a store");
+    app.portal.backups.record_backup_failure(BackupStep::Write).await.expect("a store");
 }
 
 /// Returns the recipients of the alerts since the last call.
@@ -57,7 +57,7 @@ async fn success_starts_the_day_again_and_allows_another_email() {
         fail(&app).await;
         assert_eq!(alerted(&app).await, [ADA]);
 
-        app.portal.maintenance.record_backup_success().await.expect("a store");
+        app.portal.backups.record_backup_success().await.expect("a store");
     }
 }
 

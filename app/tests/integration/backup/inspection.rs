@@ -1,8 +1,8 @@
 //! What each purpose may do with a store in each state.
 
-use postern_backup::Purpose::{Command, Open, Serve, Upgrade};
-use postern_backup::{Facts, Opener, STORE_VERSION};
 use postern_core::seal::Sealer;
+use postern_maintenance::Purpose::{Command, Open, Serve, Upgrade};
+use postern_maintenance::{Facts, Opener, STORE_VERSION};
 
 use crate::harness::{TestApp, masters};
 

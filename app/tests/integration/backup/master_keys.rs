@@ -5,11 +5,11 @@
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_backup::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_core::model::Language;
 use postern_core::port::{Key, LogEntry, Store as _};
 use postern_core::seal::Sealer;
 use postern_identity::admission::Invitee;
+use postern_maintenance::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_testing::SeededEntropy;
 
 use crate::harness::{ADA, Options, TestApp, address, masters};

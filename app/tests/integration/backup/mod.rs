@@ -1,7 +1,6 @@
 //! Backups, restores, master keys and the checks at startup.
 
 mod alert;
-mod changes;
 mod inspection;
 mod master_keys;
 mod rebuild;

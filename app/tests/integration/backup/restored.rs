@@ -7,10 +7,11 @@ use postern_admin::AccountSummary;
 use postern_applications::rules::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_applications::{Declarations, GateSettings};
 use postern_backup::RestoreReport;
+use postern_core::engine::Loss;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
-use postern_core::port::{Content, Expect, Key, Lane, LogEntry, Store as _, Write};
+use postern_core::port::{Cause, Checkpoint, Content, Expect, Key, Lane, LogEntry, Store as _, Write};
 use postern_core::seal::Sealer;
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
@@ -30,7 +31,7 @@ const EVE: &str = "eve@example.org";
 async fn restore(app: &TestApp, backup: &Backup, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
     let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
     let restored = app.over(store).await;
-    restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
+    restored.portal.backups.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
     (restored, report)
 }
 
@@ -330,8 +331,10 @@ async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
 async fn restore_is_rejected_if_store_diverged_before_backup_position() {
     for (branched_at, is_restorable) in [(9, false), (10, true)] {
         let (app, backup) = Box::pin(changed_after_backup()).await;
-        app.portal.maintenance.add_checkpoint(Some(branched_at)).await;
-        app.portal.maintenance.add_checkpoint(Some(99)).await;
+        for position in [branched_at, 99] {
+            let checkpoint = Checkpoint::new(&*app.portal.backend.entropy, Some(position), Cause::Routine);
+            app.store.append(checkpoint.log_entry(), app.now()).await.expect("a store");
+        }
         let backup = Backup { position: Some(10), ..backup };
         assert_eq!(restore_over(&*app.store, &backup, app.now()).await.is_ok(), is_restorable);
     }
@@ -410,7 +413,7 @@ async fn emptied_store_admits_no_sign_up_until_a_restore_or_an_accepted_loss() {
             (app, _) = restore(&app, &backup, app.store.clone()).await;
             app.take_emails().await;
         } else {
-            app.portal.maintenance.accept_loss().await.expect("a store");
+            Loss::accept(&*app.store, &*app.portal.backend.entropy, app.now()).await.expect("a store");
         }
         app.account("joiner@example.org").await;
     }
@@ -485,7 +488,7 @@ async fn vault_with_a_damaged_page_is_repaired_as_a_whole_from_an_earlier_backup
     app.store.put(page.clone(), vec![0; 99], None, app.now()).await.expect("a store");
     let mut later = backup(&app).await;
 
-    let sealer = app.portal.maintenance.backup_sealer();
+    let sealer = app.portal.backups.backup_sealer();
     let damaged = later.damaged_keys(&sealer);
     assert!(later.repair_from(&later.clone(), &damaged, &sealer).is_empty());
     assert_eq!(Vec::from_iter(later.repair_from(&earlier, &damaged, &sealer)), [page]);

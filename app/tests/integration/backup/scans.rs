@@ -65,7 +65,7 @@ async fn completing_a_restore_rebuilds_and_notifies_without_writing_during_a_sca
         ..app.peer()
     })
     .await;
-    restored.portal.maintenance.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
+    restored.portal.backups.complete_restore(&report, backup.as_of, |_, _| ()).await.expect("a store");
 
     restored.portal.admin.inspection().account(&address(ADA)).await.expect("the address is indexed again");
     let emails = restored.emails().await;

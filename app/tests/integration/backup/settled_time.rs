@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use postern_backup::Timekeeper;
+use postern_maintenance::Timekeeper;
 
 use crate::harness::TestApp;
 use crate::harness::accounts::{DECADE, HOUR, MINUTE, email_account};

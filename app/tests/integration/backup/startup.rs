@@ -5,8 +5,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_backup::{NotReady, OpenError, STORE_VERSION};
 use postern_core::port::{Expect, Key, Store, Write};
+use postern_maintenance::{NotReady, OpenError, STORE_VERSION};
 use postern_testing::{ManualClock, MemoryStore};
 
 use crate::harness::{ADA, Options, ResultExt, TestApp, concurrently, masters};
@@ -119,7 +119,7 @@ async fn store_that_is_not_fully_upgraded_fails_startup() {
 #[tokio::test]
 async fn undoing_a_move_keeps_the_version_of_the_data() {
     let app = crate::harness::TestApp::open().await;
-    let key = postern_backup::version_key();
+    let key = postern_maintenance::version_key();
     for (moved, reopened) in [("moved 11", "11"), ("moved 99", "99")] {
         app.store.put(key.clone(), moved.into(), None, app.now()).await.expect("a store");
 

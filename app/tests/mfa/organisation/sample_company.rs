@@ -7,11 +7,11 @@ use std::time::Duration;
 use futures::TryStreamExt as _;
 use postern_admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_applications::ApplicationFields;
-use postern_backup::{NotReady, OpenError, Purpose};
 use postern_core::factor::passkey::AuthenticationResponse;
 use postern_core::model::{Language, TimeZone, Timestamp};
 use postern_identity::Settings;
 use postern_identity::admission::Invitee;
+use postern_maintenance::{NotReady, OpenError, Purpose};
 use postern_management::{ConnectionKind, GroupFields, TokenFilter};
 use postern_sample_company::{CompanyRefusal, UseCaseError};
 use postern_testing::MemoryStore;
@@ -367,7 +367,7 @@ mod slow {
         reset(&app).await;
         let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
         let restarted = app.second_instance().await;
-        restarted.portal.maintenance.complete_restore(&report, app.now(), |_, _| ()).await.done();
+        restarted.portal.backups.complete_restore(&report, app.now(), |_, _| ()).await.done();
         assert_one_company(&restarted).await;
     }
 }

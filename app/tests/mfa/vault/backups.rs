@@ -19,7 +19,7 @@ async fn fill_vault(app: &TestApp) -> Vec<String> {
 #[tokio::test]
 async fn missing_vault_record_is_detected_and_repaired_from_an_earlier_backup() {
     let app = TestApp::open().await;
-    let sealer = app.portal.maintenance.backup_sealer();
+    let sealer = app.portal.backups.backup_sealer();
     fill_vault(&app).await;
     let earlier = back_up(&app.portal, app.now()).await;
     let page = earlier.values.iter().find(|value| value.key.name().starts_with("vault/")).expect("a page").clone();

@@ -1,5 +1,5 @@
 use postern_backup::{Scratch, ValueKind};
-use postern_core::port::{Cause, Checkpoint, Clock as _, Content, Key};
+use postern_core::port::{Clock as _, Content, Key};
 use postern_platform::SystemClock;
 use redb::backends::InMemoryBackend;
 use tempfile::TempDir;
@@ -141,19 +141,15 @@ fn backup_with_an_unreadable_history_is_not_passed_over() {
 }
 
 #[test]
-fn store_is_behind_its_own_later_commits_but_not_behind_a_restored_copy() {
+fn commits_with_nothing_to_replay_are_merged_and_still_witnessed() {
     let (mut store, _, _dir) = backed_up_store();
-    let earlier = store.run("ab").swap_remove(0);
-    let is_behind = |store: &FakeStore| {
-        let (file, _) = Backup::read_history(&store.dir.join("latest")).expect("a backup");
-        store.history.divergence_of(&file).is_some()
-    };
+    let states = store.run(&format!("a{0}b{0}", ".".repeat(1_000)));
 
-    for (id, cause) in [(1, Cause::Copy), (2, Cause::Recovery)] {
-        let mut restored = store.clone();
-        restored.history.checkpoints.insert(0, Checkpoint { id, position: store.history.position, cause });
-        restored.history.position = Some(1 << 50);
-        std::fs::rename(restored.back_up(), store.dir.join("latest")).expect("a file");
-        assert_eq!((is_behind(&earlier), is_behind(&store)), (true, cause == Cause::Recovery));
-    }
+    let catalog = catalog(&store);
+    assert_eq!(commits(&catalog, &catalog.branches()), ["ab"]);
+    let path = &catalog.journals.last().expect("a journal").path;
+    assert!(path.metadata().expect("a file").len() < 20_000);
+
+    let (file, _) = read_witnesses(path, true, &sealer()).expect("a journal");
+    assert_eq!([2_000, 2_001].map(|index| states[index].history.lacks(&file).len()), [1, 0]);
 }

@@ -5,7 +5,8 @@ use std::io;
 use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 
-use postern_backup::{BackupSealer, History, Point};
+use postern_backup::BackupSealer;
+use postern_core::engine::{History, Point};
 use postern_platform::files::{create_private_file, remove_if_exists};
 
 use super::entry::{MAGIC, MARK_LEN, parse_sync_mark, sync_mark};

@@ -17,6 +17,7 @@ mod reader;
 mod writer;
 
 pub use entry::Entry;
+pub(crate) use entry::{MARK_LEN, parse_sync_mark};
 pub(crate) use file::{JournalFile, journals_after, last_gap, list_journals, move_aside};
 pub(crate) use reader::JournalReader;
 pub(crate) use writer::{Journal, JournalCoverage};

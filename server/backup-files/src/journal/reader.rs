@@ -5,7 +5,7 @@ use std::io::{self, BufRead as _, BufReader, Read as _, Take};
 use std::os::unix::fs::FileExt as _;
 use std::path::Path;
 
-use postern_backup::History;
+use postern_core::engine::{History, Witness};
 use postern_core::model::Timestamp;
 use sha2::{Digest as _, Sha256};
 
@@ -119,6 +119,9 @@ impl JournalReader {
             self.history.checkpoints.insert(0, checkpoint);
         }
         self.history.position = Some(entry.number);
+        if let Some(point) = self.history.end() {
+            entry.classes().for_each(|class| self.history.add_witness(Witness { class, point }));
+        }
         Ok(entry)
     }
 

@@ -3,9 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use postern_backup::{BackupSealer, History};
+use postern_backup::BackupSealer;
+use postern_core::engine::History;
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Cause, Checkpoint, Content, Key, StoredValue};
+use postern_core::port::{Cause, Checkpoint, Class, Content, Key, StoredValue};
 use postern_platform::SystemEntropy;
 use postern_store::{Change, ChangeLog as _};
 use sha2::{Digest as _, Sha256};
@@ -34,13 +35,14 @@ pub struct FakeStore {
 
 impl FakeStore {
     pub fn new(dir: &Path) -> Self {
-        Self { dir: dir.to_owned(), history: History { checkpoints: Vec::new(), position: Some(1) }, backups: 0 }
+        Self { dir: dir.to_owned(), history: History { position: Some(1), ..History::default() }, backups: 0 }
     }
 
     /// Simulates a start of the store, followed by one commit for each character of `commits`. Each commit appends its
-    /// character to a log. Returns a copy of the store after each commit.
+    /// character to a log, except that `.` is the use of a code. Returns a copy of the store after each commit.
     pub fn run(&mut self, commits: &str) -> Vec<Self> {
-        let journal = Journal::start(disk(&self.dir), sealer(), self.history.clone()).expect("a thread");
+        let journal =
+            Journal::start(disk(&self.dir), sealer(), self.history.clone(), Arc::default()).expect("a thread");
         let checkpoint = Checkpoint::new(&SystemEntropy, self.history.position, Cause::Routine);
         self.history.checkpoints.insert(0, checkpoint);
         journal.record(self.next_commit(), vec![Change::Appended(checkpoint.log_entry())]);
@@ -48,7 +50,10 @@ impl FakeStore {
         let commit = |value| {
             let mut entry = checkpoint.log_entry();
             (entry.log, entry.value) = (Key::new("ada", "events"), vec![value]);
-            journal.record(self.next_commit(), vec![Change::Appended(entry)]);
+            journal.record(
+                self.next_commit(),
+                vec![if value == b'.' { Change::Classed(Class::Code) } else { Change::Appended(entry) }],
+            );
             self.clone()
         };
         commits.bytes().map(commit).collect()
@@ -90,7 +95,7 @@ fn journal() -> (Vec<u8>, [usize; 2]) {
             bytes.extend(sync_mark(7, 1));
         }
         let change = Change::Written { key: Key::new("ada", "user"), value: vec![7; 20].into(), expires_at: None };
-        let entry = frame(&encode(&Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change] }));
+        let entry = frame(&encode(&Entry::new(Timestamp::from_secs(1_000), number, vec![change])));
         hash.update(&entry);
         let sealed = frame(&seal(&hash.clone().finalize()));
         hash.update(&sealed);

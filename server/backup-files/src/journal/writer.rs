@@ -9,12 +9,14 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
-use postern_backup::{BackupSealer, History, MAX_COMMIT_DISTANCE, Point};
+use postern_backup::BackupSealer;
+use postern_core::engine::{History, MAX_COMMIT_DISTANCE, Point};
 use postern_core::model::Timestamp;
 use postern_core::port::{Checkpoint, Clock as _};
 use postern_platform::SystemClock;
 use postern_store::{Change, ChangeLog, JoinOnDrop};
 use sha2::{Digest as _, Sha256};
+use tokio::sync::Notify;
 use tokio::task::spawn_blocking;
 
 use super::entry::{Entry, MAGIC, sync_mark};
@@ -62,14 +64,19 @@ pub(crate) struct Journal {
 }
 
 impl Journal {
-    /// Starts or resumes the journal, for the commits that follow `history`.
-    pub fn start(disk: BackupDisk, sealer: BackupSealer, mut history: History) -> io::Result<Self> {
+    /// Starts or resumes the journal, for the commits that follow `history`. A gap notifies `backup_due`.
+    pub fn start(
+        disk: BackupDisk,
+        sealer: BackupSealer,
+        mut history: History,
+        backup_due: Arc<Notify>,
+    ) -> io::Result<Self> {
         let last = history.position.unwrap_or_default();
         let since = coverage_start(&disk.dir, &history, &sealer).unwrap_or(last);
         let coverage = JournalCoverage(Arc::new(Mutex::new(CommitRange { since, last, failure: None })));
 
         let (messages, receiver) = sync_channel(QUEUE_CAPACITY);
-        let writer = JournalWriter { disk, sealer, file: None, coverage: coverage.clone() };
+        let writer = JournalWriter { disk, sealer, file: None, held: None, coverage: coverage.clone(), backup_due };
         let thread = Arc::new(JoinOnDrop::spawn("journal", move || writer.run(&receiver))?);
 
         history.checkpoints.truncate(RECENT_CHECKPOINTS);
@@ -110,7 +117,7 @@ impl Journal {
 
 impl ChangeLog for Journal {
     fn record(&self, number: u64, changes: Vec<Change>) {
-        self.add(Entry { at: SystemClock.now(), number, changes });
+        self.add(Entry::new(SystemClock.now(), number, changes));
     }
 }
 
@@ -152,6 +159,11 @@ impl JournalCoverage {
         backup.position.is_some_and(|position| position.wrapping_sub(since) < MAX_COMMIT_DISTANCE)
     }
 
+    pub fn has_gap_after(&self, backup: &Header) -> bool {
+        let CommitRange { since, last, .. } = *self.0.lock();
+        last > since && backup.position.is_some_and(|at| at < since && files::is_same_lineage(at, since))
+    }
+
     /// Returns the number of the last commit that was written.
     pub fn last(&self) -> u64 {
         self.0.lock().last
@@ -170,9 +182,12 @@ impl JournalCoverage {
         commits.since = commits.last + 2;
     }
 
-    fn add(&self, number: u64) {
+    /// Returns whether commits are missing before `entry`.
+    fn add(&self, entry: &Entry) -> bool {
         let mut commits = self.0.lock();
-        *commits = CommitRange { since: commits.since_after(number), last: number, failure: None };
+        let has_gap = commits.last + 1 != entry.first();
+        *commits = CommitRange { since: commits.since_after(entry.first()), last: entry.number, failure: None };
+        has_gap
     }
 }
 
@@ -180,7 +195,10 @@ struct JournalWriter {
     disk: BackupDisk,
     sealer: BackupSealer,
     file: Option<OpenFile>,
+    /// An empty entry that waits for the next sync, so that those which follow can be merged into it.
+    held: Option<(Entry, Ancestry)>,
     coverage: JournalCoverage,
+    backup_due: Arc<Notify>,
 }
 
 struct OpenFile {
@@ -209,10 +227,14 @@ impl JournalWriter {
                 Some(Duration::ZERO) => Err(RecvTimeoutError::Timeout),
                 wait => messages.recv_timeout(wait.unwrap_or(Duration::MAX)),
             };
-            let result = match &received {
-                Ok(Message::Commit(entry, ancestry)) => self.append(entry, ancestry),
+            let mut flush = None;
+            let result = match received {
+                Ok(Message::Commit(entry, ancestry)) => self.add(entry, ancestry, sync_at.is_some()),
                 Err(_) if sync_at.is_none() => return,
-                Ok(Message::Flush(_)) | Err(_) => self.sync(),
+                other => {
+                    flush = other.ok();
+                    self.append_held().and_then(|()| self.sync())
+                }
             };
 
             if let Err(error) = result {
@@ -223,14 +245,33 @@ impl JournalWriter {
                                              but only the next backup will contain them");
                 }
             }
-            if let Ok(Message::Flush(done)) = received {
+            if let Some(Message::Flush(done)) = flush {
                 drop(done);
             }
         }
     }
 
+    /// Appends an entry. Empty ones are merged, because visitors could otherwise fill the disk with them.
+    fn add(&mut self, mut entry: Entry, ancestry: Ancestry, is_sync_pending: bool) -> io::Result<()> {
+        if !(entry.is_empty() && is_sync_pending) {
+            self.append_held()?;
+            return self.append(&entry, &ancestry);
+        }
+        let precedes = |held: &Entry| held.number + 1 == entry.number && held.classes().max() == entry.classes().max();
+        match self.held.take_if(|(held, _)| precedes(held)) {
+            Some((held, _)) => entry.merged = held.merged + 1,
+            None => self.append_held()?,
+        }
+        self.held = Some((entry, ancestry));
+        Ok(())
+    }
+
+    fn append_held(&mut self) -> io::Result<()> {
+        self.held.take().map_or(Ok(()), |(entry, ancestry)| self.append(&entry, &ancestry))
+    }
+
     fn append(&mut self, entry: &Entry, ancestry: &Ancestry) -> io::Result<()> {
-        let is_invalidated = self.coverage.0.lock().since == entry.number;
+        let is_invalidated = (entry.first()..=entry.number).contains(&self.coverage.0.lock().since);
         let is_current = |file: &OpenFile| {
             !is_invalidated
                 && Arc::ptr_eq(&file.ancestry, ancestry)
@@ -252,7 +293,9 @@ impl JournalWriter {
         file.write_all(&[&header[..], &bytes, &encrypted_hash].concat())?;
         header.clear();
         *size += bytes.len() + encrypted_hash.len();
-        self.coverage.add(entry.number);
+        if self.coverage.add(entry) {
+            self.backup_due.notify_one();
+        }
 
         let checkpoint = entry.checkpoints().last().or(ancestry.first().copied());
         *mark = sync_mark(checkpoint.map_or(0, |checkpoint| checkpoint.id), entry.number);
@@ -262,8 +305,8 @@ impl JournalWriter {
 
     fn create_file(&self, first: &Entry, ancestry: Ancestry) -> io::Result<OpenFile> {
         self.disk.check_room()?;
-        let (path, file) = files::new_journal(&self.disk.dir, first.at, first.number)?;
-        let since = self.coverage.0.lock().since_after(first.number);
+        let (path, file) = files::new_journal(&self.disk.dir, first.at, first.first())?;
+        let since = self.coverage.0.lock().since_after(first.first());
         let header = [MAGIC, &since.to_be_bytes(), &frame(&encode(&*ancestry))].concat();
         let hash = Sha256::new_with_prefix(&header);
         Ok(OpenFile {

@@ -91,7 +91,7 @@ async fn write_and_mark_moved(
     if config.store().is_shared() {
         check_stopped(config).await?;
     }
-    services.maintenance.mark_moved().await?;
+    services.backup.service.mark_moved().await?;
     let user = process::current_actor_name();
     tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
     Ok(contents.values)

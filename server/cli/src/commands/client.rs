@@ -11,6 +11,7 @@ use futures::stream::{self, Stream, StreamExt as _};
 use postern_backup_files::BackupSchedule;
 use postern_config::{BackupSettings, Config, Mail};
 use postern_core::model::Secret;
+use postern_maintenance::explain_loss;
 use postern_platform::process;
 use postern_store::EmbeddedStore;
 use serde::de::DeserializeOwned;
@@ -58,6 +59,12 @@ async fn send_or_execute(
 
     let services = Arc::new(portal.open(config).await?);
     let user = process::current_actor_name();
+    if !matches!(request, Request::AcceptLoss)
+        && let Ok(Some(loss)) = services.backend.loss().await
+        && loss.is_closed
+    {
+        eprintln!("postern: {}", explain_loss(&loss));
+    }
     let mut backups = None;
     if !request.is_read_only() {
         // A command may run on any machine that reaches Redis. If it has neither the directory nor a bucket, its files
@@ -70,11 +77,13 @@ async fn send_or_execute(
 
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
-    let output =
-        tokio::join!(execute(Arc::clone(&services), request, user, None, sender), receive(replies, on_reply)).1;
+    let work = Box::pin(async {
+        tokio::join!(execute(Arc::clone(&services), request, user, None, sender), receive(replies, on_reply)).1
+    });
+    let Some(backups) = backups else { return work.await };
+    let output = Box::pin(backups.record_during(work)).await;
 
-    if let Some(backups) = backups
-        && let Err(error) = Box::pin(backups.finish_command()).await
+    if let Err(error) = Box::pin(backups.finish_command()).await
         && output.is_ok()
     {
         eprintln!("postern: the change is saved, but this command could not back it up: {error}");

@@ -55,10 +55,7 @@ pub enum Request {
         after: u64,
     },
     /// Accepts a loss of data, and moves aside the backups and journal files that contain the lost changes.
-    /// `is_recorded` is true if the command has already recorded in the store that the loss is accepted.
-    AcceptLoss {
-        is_recorded: bool,
-    },
+    AcceptLoss,
     /// Sets the time by which old data is deleted to the clock.
     AcceptClock {
         #[serde(skip)]

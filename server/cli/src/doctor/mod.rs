@@ -11,13 +11,12 @@ use anyhow::{Result, ensure};
 use clap::Args;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, CheckReport, Finding};
-use postern_backup::StoreState;
-use postern_backup_files::DataLoss;
 use postern_checks::{backups, certificate, failure};
 use postern_config::{CertificateFiles, Config};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use postern_listener::Certificate;
+use postern_maintenance::StoreState;
 use postern_platform::{SystemClock, happy_eyeballs};
 use rsntp::AsyncSntpClient;
 use serde_json::json;
@@ -126,10 +125,7 @@ async fn check_mail(config: &Config, reported: &[Finding]) -> Finding {
 async fn check_portal(portal: &dyn Portal, config: &Config) -> Vec<Finding> {
     let probe = check::probe_store(config).await;
     let can_be_opened = matches!(probe, Ok((StoreState::Current(_), _)));
-    let mut store = match probe {
-        Err(error) if error.is::<DataLoss>() => failure(Check::DataLoss, &error),
-        result => judge_probe(Check::Store, result.map(|(_, summary)| summary)),
-    };
+    let mut store = judge_probe(Check::Store, probe.map(|(_, summary)| summary));
     let (answer, mut report) = monitored::ask_portal(config).await;
 
     // If no portal is running, run the checks in this process. That is not attempted if a portal is running but has

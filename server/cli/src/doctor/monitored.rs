@@ -36,7 +36,7 @@ async fn request_report(connection: Connection) -> Result<CheckReport> {
 /// Runs the checks in this process.
 pub(super) async fn run_here(portal: &dyn Portal, config: &Config) -> Result<CheckReport> {
     let services = portal.open_on_store(config, &config.store().open().await?, &config.required_master_keys()?).await?;
-    let checker = services.into_checker(config, None);
+    let checker = services.into_checker(None);
 
     checker.scrub().await;
     Ok(checker.run().await)

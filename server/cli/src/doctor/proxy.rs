@@ -7,10 +7,10 @@ use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
 use postern_admin::checks::Severity::{Advice, Good, Problem};
 use postern_admin::checks::{Check, Finding};
-use postern_backup::seal_canary;
 use postern_config::{Config, PublicOrigin};
 use postern_core::model::{Network, parse_hop};
 use postern_edge::proxy_report::{PATH, PROOF_HEADER, ProxyReport};
+use postern_maintenance::seal_canary;
 use postern_platform::SystemEntropy;
 use reqwest::redirect::Policy;
 

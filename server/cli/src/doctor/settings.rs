@@ -2,9 +2,9 @@
 
 use postern_admin::checks::Severity::{Advice, Good};
 use postern_admin::checks::{Check, Finding};
-use postern_backup::OLD_KEY_GRACE_DAYS;
 use postern_config::{Config, HAS_ORGANISATION, MasterKeys, PublicOrigin};
 use postern_core::rules::{Availability, SignUp};
+use postern_maintenance::OLD_KEY_GRACE_DAYS;
 
 use crate::commands::is_world_writable;
 

@@ -3,15 +3,16 @@
 //! The command can safely be repeated after a crash. Each file appears either completely or not at all, and a directory
 //! counts as set up only once it has `postern.toml`.
 
-use std::fs::{self, File, Permissions};
+use std::fs::{File, Permissions};
 use std::io::{self, ErrorKind, Write as _};
 use std::os::unix::fs::{PermissionsExt as _, fchown};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use anyhow::{Context as _, Result};
 use postern_config::{Config, ConfigSources, SETTINGS, Secrecy};
 use postern_core::model::Secret;
-use postern_platform::files::{create_private_dir, create_private_file, remove_if_exists};
+use postern_platform::files::{create_private_dir, remove_if_exists};
+use tempfile::NamedTempFile;
 
 use super::draft::{Draft, path_text};
 use super::layout::Layout;
@@ -88,7 +89,7 @@ fn write_secrets(draft: &Draft, layout: &Layout) -> Result<Draft> {
             write_master_key(secret, layout)?
         } else {
             let path = layout.dir.join(secret_file_name(name));
-            TemporaryFile::write(layout, secret, Access::of_secrets(layout))?.rename(&path)?;
+            write_temporary(layout, secret, Access::of_secrets(layout))?.persist(&path)?;
             path
         };
 
@@ -106,7 +107,7 @@ fn secret_file_name(setting: &str) -> String {
 fn write_master_key(keys: &str, layout: &Layout) -> Result<PathBuf> {
     let path = layout.master_key_path();
     let access = Access::of_secrets(layout);
-    match TemporaryFile::write(layout, keys, access)?.link(&path) {
+    match write_temporary(layout, keys, access)?.persist_noclobber(&path).map_err(io::Error::from) {
         Err(error) if error.kind() == ErrorKind::AlreadyExists => {
             master_key::check_stored(&path, keys)?;
             if path.is_symlink() {
@@ -115,49 +116,25 @@ fn write_master_key(keys: &str, layout: &Layout) -> Result<PathBuf> {
                 access.apply(&File::open(&path)?)?;
             }
         }
-        result => result?,
+        result => drop(result?),
     }
     Ok(path)
 }
 
 fn write_config(public: &Draft, layout: &Layout) -> Result<()> {
-    let file = TemporaryFile::write(layout, &render(public), Access::of_config(layout))?;
-    Config::load(&ConfigSources { file: Some(file.0.clone()), ..ConfigSources::default() })?;
-    Ok(file.link(&layout.config_path())?)
+    let file = write_temporary(layout, &render(public), Access::of_config(layout))?;
+    Config::load(&ConfigSources { file: Some(file.path().to_owned()), ..ConfigSources::default() })?;
+    file.persist_noclobber(layout.config_path()).map_err(io::Error::from)?;
+    Ok(())
 }
 
-/// A fully written file that still has a temporary name. Dropping it removes that name. The caller must hold the lock
-/// on the directory.
-struct TemporaryFile(PathBuf);
-
-impl TemporaryFile {
-    /// Writes `text` and a line break.
-    fn write(layout: &Layout, text: &str, access: Access) -> io::Result<Self> {
-        let temporary = Self(layout.dir.join(TEMPORARY_FILE));
-        // A crash may have left the temporary file behind. Remove it instead of overwriting it, because it may be a
-        // hard link to the master key.
-        remove_if_exists(&temporary.0)?;
-        let mut file = create_private_file(&temporary.0)?;
-        file.write_all(Secret::new(format!("{text}\n")).expose().as_bytes())?;
-        access.apply(&file)?;
-        file.sync_all()?;
-        Ok(temporary)
-    }
-
-    /// Moves the file to `path`, replacing any file that is there.
-    fn rename(self, path: &Path) -> io::Result<()> {
-        fs::rename(&self.0, path)
-    }
-
-    /// Hard-links the file to `path`. Fails if that path already exists.
-    fn link(self, path: &Path) -> io::Result<()> {
-        fs::hard_link(&self.0, path)
-    }
-}
-
-impl Drop for TemporaryFile {
-    fn drop(&mut self) {
-        // The error is ignored, because the temporary name is already gone if the file was renamed.
-        let _ = fs::remove_file(&self.0);
-    }
+/// Writes `text` and a line break to a temporary file. The caller must hold the lock on the directory. The name is
+/// always the same, so that a secret that a crash has left behind is removed by the next run.
+fn write_temporary(layout: &Layout, text: &str, access: Access) -> io::Result<NamedTempFile> {
+    remove_if_exists(&layout.dir.join(TEMPORARY_FILE))?;
+    let mut file = tempfile::Builder::new().prefix(TEMPORARY_FILE).rand_bytes(0).tempfile_in(&layout.dir)?;
+    file.write_all(Secret::new(format!("{text}\n")).expose().as_bytes())?;
+    access.apply(file.as_file())?;
+    file.as_file().sync_all()?;
+    Ok(file)
 }

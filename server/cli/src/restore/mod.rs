@@ -10,15 +10,14 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
-use postern_backup::{
-    OfflineBackup, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, Values, is_of_organisation, undo_move,
-};
+use postern_backup::{OfflineBackup, RestorePlan, RestoreReport, Restorer, Snapshot, Values, undo_move};
 use postern_backup_files::{is_journal, list_backups, parent_dir, write_offline_backup};
 use postern_config::{Config, ConfigSources, HAS_ORGANISATION, NEEDS_ORGANISATION};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
 use postern_identity::audit::{Action, ActorKind};
+use postern_maintenance::{OpenError, is_of_organisation};
 use postern_migrations::is_outdated;
 use postern_platform::{SystemClock, process};
 use postern_store::{EmbeddedStore, OpenStore};
@@ -38,10 +37,6 @@ const NOT_EMPTY: &str = "that store already exists. To leave it alone, restore a
 
 const OUTDATED: &str = "that store is from an earlier version of Postern, so its newer data and revocations cannot be \
     kept. Nothing was changed; run `postern upgrade` first. If that is not possible, add --discard-newer";
-
-const LACKS_LOST_CHANGES: &str = "that store has lost changes to accounts, credentials or applications, and this backup \
-    lacks them too. Nothing was changed. Restore the file that `postern doctor` names, if there is one. To continue \
-    without those changes, revoke that access again, and run `postern accept-loss`";
 
 const NOT_SAVED: &str =
     "Nothing was changed, because that store cannot be saved first; add --no-save to go on without saving it";
@@ -269,17 +264,12 @@ impl Restore<'_> {
         let exists = !target.is_empty_except(&[], self.now).await?;
         ensure!(!exists || self.args.replace, NOT_EMPTY);
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
-        if plan.report.used_newer_store {
-            ensure!(!open_store.has_lost_access_change().await?, LACKS_LOST_CHANGES);
-        }
 
         if exists && !plan.report.used_newer_store && !self.args.no_save {
             self.save(&*target).await.context(NOT_SAVED)?;
         }
 
-        let outcome = self.write(plan, &open_store, as_of).await?;
-        open_store.forget_rollback().await?;
-        Ok(outcome)
+        self.write(plan, &open_store, as_of).await
     }
 
     async fn save(&self, store: &dyn Store) -> Result<()> {
@@ -383,9 +373,7 @@ impl Restore<'_> {
         let admin = services.admin.for_command(&process::current_actor_name());
         admin.record(Action::StoreRestored, &format!("{source}, as of {as_of}")).await?;
 
-        // Count before the long rebuild, because a start resumes an interrupted rebuild, but never recounts the users.
-        services.mfa_api.recount_users().await?;
-        services.maintenance.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
+        services.backup.service.complete_restore(&report, as_of, progress::steps("Updating indexes")).await?;
         Ok((report, services.maintenance.store_identity().to_owned()))
     }
 }

@@ -9,12 +9,13 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use itertools::Itertools as _;
-use postern_backup::{BackupSealer, History, Restorer, Scratch, Snapshot, Values};
+use postern_backup::{BackupSealer, Restorer, Scratch, Snapshot, Values};
 use postern_backup_files::{
     Backup, BackupCatalog, Branch, Header, HistoryCommits, Replay, ReplayError, ReplayOutcome, VerifyHash, is_journal,
     is_same_lineage, parent_dir,
 };
 use postern_config::Config;
+use postern_core::engine::History;
 use postern_core::model::Timestamp;
 use postern_migrations::files::{AllCommits, is_old_journal, open_backup, read_backup, read_catalog};
 use postern_migrations::{is_known_version, migrate};
@@ -74,6 +75,12 @@ impl Source {
             let in_use = branches.iter().filter(|branch| !loader.is_empty(branch, restorer));
             let in_use: BTreeSet<_> = in_use.map(|branch| branch.identity().to_owned()).collect();
             branches.retain(|branch| in_use.contains(branch.identity()));
+        }
+
+        if branches.len() > 1
+            && let Some(branch) = loader.catalog.complete_branch(&branches, &sealer)
+        {
+            branches = vec![branch];
         }
 
         let Ok([Branch { history, backups, .. }]) = <[_; 1]>::try_from(branches) else {

@@ -12,6 +12,9 @@ pub struct Job {
     #[serde(with = "serde_bytes")]
     pub value: Vec<u8>,
     pub expires_at: Timestamp,
+    /// `None` for at once.
+    #[serde(default)]
+    pub due: Option<Timestamp>,
 }
 
 pub mod lane_number {

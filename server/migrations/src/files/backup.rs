@@ -116,6 +116,7 @@ fn read_header(path: &Path) -> Result<(Header, Sha256, BufReader<File>), FormatE
         number: 0,
         settled_at: None,
         checkpoint: None,
+        witnesses: None,
     };
     Ok((header, Sha256::new_with_prefix(bytes), input))
 }

@@ -126,6 +126,6 @@ impl From<OldEntry> for Entry {
                 Change::Appended(LogEntry { log: Key::new(slot, name), value: value.into_vec(), capacity, expires_at })
             }
         };
-        Self { at, number, changes: changes.into_iter().map(convert).collect() }
+        Self::new(at, number, changes.into_iter().map(convert).collect())
     }
 }

@@ -5,10 +5,11 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use postern_backup::{BackupSealer, History};
+use postern_backup::BackupSealer;
 use postern_backup_files::{
     BackupCatalog, Commits as _, Encoder, FormatError, Header, HistoryCommits, ReplayError, frame,
 };
+use postern_core::engine::History;
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Content, LoadedRecord, Revision, StoredValue, checkpoints_key};
 use postern_core::rules::throttle::ThrottleState;
@@ -35,6 +36,7 @@ fn header(store_version: u32, number: u64) -> Header {
         number,
         settled_at: None,
         checkpoint: None,
+        witnesses: None,
     }
 }
 

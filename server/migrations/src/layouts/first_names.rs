@@ -10,11 +10,11 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use futures::future::try_join_all;
 use percent_encoding::percent_decode_str;
-use postern_backup::{OpenError, Stamp, State, version_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Content, Key, Lane, LoadedRecord, LogEntry, Scan, Scope, Store, StoreDecorator, StoreError, StoredValue,
 };
+use postern_maintenance::{OpenError, Stamp, State, version_key};
 use postern_store::{OpenStore, RawRedis, RawScan};
 
 use super::{take, take_expiry, take_throttle_state};
@@ -234,7 +234,7 @@ fn decode_log(newest_first: &[Vec<u8>]) -> Option<Content> {
 fn decode_job(mut bytes: &[u8]) -> Option<Job> {
     take::<4>(&mut bytes)?;
     let expires_at = take_expiry(&mut bytes)??;
-    Some(Job { lane: Lane::Notification, value: bytes.to_vec(), expires_at })
+    Some(Job { lane: Lane::Notification, value: bytes.to_vec(), expires_at, due: None })
 }
 
 fn damaged(name: &str) -> StoreError {

@@ -5,10 +5,10 @@ mod first_names;
 
 use std::sync::Arc;
 
-use postern_backup::{OpenError, STORE_VERSION, Stamp, State, version_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Store, StoreError};
 use postern_core::rules::throttle::ThrottleState;
+use postern_maintenance::{OpenError, STORE_VERSION, Stamp, State, version_key};
 use postern_store::OpenStore;
 
 pub use first_file::FirstFile;

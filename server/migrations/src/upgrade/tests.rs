@@ -1,11 +1,12 @@
 use std::collections::BTreeMap;
 
 use futures::TryStreamExt as _;
-use postern_backup::Facts;
+use postern_core::engine::Loss;
 use postern_core::model::Secret;
 use postern_core::port::{Content, Key, LogEntry, NewJob, StoredValue};
 use postern_core::rules::settling::Settling;
 use postern_core::seal::Sealer;
+use postern_maintenance::Facts;
 use postern_testing::{MemoryStore, SeededEntropy};
 use rmpv::Value;
 
@@ -13,6 +14,7 @@ use super::*;
 use crate::data::{test_context, test_scratch};
 
 const NOW: Timestamp = Timestamp::from_secs(1_800_000_000);
+const IN_A_MINUTE: Timestamp = Timestamp::from_secs(1_800_000_060);
 const IN_A_WEEK: Timestamp = Timestamp::from_secs(1_800_000_000 + 7 * 24 * 60 * 60);
 const NEXT_YEAR: Timestamp = Timestamp::from_secs(1_840_000_000);
 
@@ -38,7 +40,7 @@ async fn outdated() -> Arc<MemoryStore> {
     store.put(Key::new("damaged", "quorum-retired"), vec![0], Some(IN_A_WEEK), NOW).await.expect("a store");
     let entry = LogEntry { log: Key::new("a", "log"), value: vec![1], capacity: 9, expires_at: None };
     store.append(entry, NOW).await.expect("a store");
-    let job = NewJob { lane: Lane::Service, value: vec![7], due: NOW, expires_at: IN_A_WEEK };
+    let job = NewJob { lane: Lane::Service, value: vec![7], due: IN_A_MINUTE, expires_at: IN_A_WEEK };
     store.enqueue(job, NOW).await.expect("a store");
     store
 }
@@ -75,7 +77,10 @@ async fn contents(store: &MemoryStore) -> BTreeMap<Key, Content> {
 
 async fn take_jobs(store: &MemoryStore) -> Vec<Vec<u8>> {
     let mut jobs = Vec::new();
-    while let Some(job) = store.lease(Lane::Service, NOW + Duration::from_mins(1), NOW).await.expect("a store") {
+    assert_eq!(store.lease(Lane::Service, NOW, NOW).await.expect("a store"), None, "the job keeps its due time");
+    while let Some(job) =
+        store.lease(Lane::Service, IN_A_MINUTE + std::time::Duration::from_mins(1), IN_A_MINUTE).await.expect("a store")
+    {
         jobs.push(job.value);
     }
     jobs
@@ -108,6 +113,18 @@ async fn upgrade_that_is_interrupted_at_any_call_keeps_the_store_closed_and_ends
 
     stamps.dedup();
     assert_eq!(stamps, [State::Open, State::Upgrading, State::Migrated]);
+}
+
+#[tokio::test]
+async fn unfinished_upgrade_of_an_earlier_release_is_followed_by_the_later_steps() {
+    let store = outdated().await;
+    store.put(version_key(), "migrated 15".into(), None, NOW).await.expect("a store");
+    store.put(Key::new("postern", "data-loss"), "the store was emptied".into(), None, NOW).await.expect("a store");
+    store.put(Key::new("postern", "data-loss/emptied"), Vec::new(), None, NOW).await.expect("a store");
+
+    upgrade(&store, NOW).await.expect("an upgrade");
+
+    assert_eq!(Loss::load(&*store, NOW).await.expect("a store"), Some(Loss { is_emptied: true, ..Loss::default() }));
 }
 
 #[tokio::test]

@@ -9,14 +9,16 @@ mod testing;
 mod v11;
 mod v13;
 mod v14;
+pub(crate) mod v15;
 mod v3;
 mod v5;
 mod v7;
 mod v8;
 
 use anyhow::{Context as _, Result};
-use postern_backup::{OpenError, STORE_VERSION, Values};
+use postern_backup::Values;
 use postern_core::port::Key;
+use postern_maintenance::{OpenError, STORE_VERSION};
 
 use crate::data::{Context, Data, Table};
 
@@ -42,6 +44,7 @@ const VERSIONS: &[Version] = &[
     Version { number: 12, release: "0.7.0", step: |_| Ok(()) },
     Version { number: 13, release: "0.8.0-dev", step: v13::migrate },
     Version { number: 14, release: "0.8.0", step: v14::migrate },
+    Version { number: 15, release: "0.9.0-dev", step: v15::migrate },
 ];
 
 const _: () = assert!(VERSIONS[VERSIONS.len() - 1].number + 1 == STORE_VERSION, "a new store version needs a step");

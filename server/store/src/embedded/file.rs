@@ -11,13 +11,13 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use parking_lot::{Mutex, RwLock};
-use postern_core::port::StoreError;
+use postern_core::port::{Class, StoreError};
 use redb::backends::FileBackend;
 use redb::{CompactionMode, Database, Durability, ReadTransaction, ReadableDatabase, StorageBackend};
 
 use super::backend::Backend;
 use super::panics::catch_panic;
-use super::tables::{Error, LAST_COMMIT, Result, Tables, read_number};
+use super::tables::{Error, LAST_COMMIT, Result, Tables, last_commit_name, read_number};
 use crate::error::{IN_USE, NEEDS_UPGRADE, unavailable};
 
 /// On-disk schema version. Files with a different version are rejected.
@@ -161,6 +161,7 @@ impl DataFile {
                 let random = getrandom::u64().map_err(|error| io::Error::other(error.to_string()))?;
                 // Clear the top two bits, so that the commit counter cannot overflow.
                 tables.set_number(LAST_COMMIT, random >> 2)?;
+                tables.set_number(&last_commit_name(Class::Access), 0)?;
                 tables.set_number("layout", LAYOUT_VERSION)
             })?,
         }

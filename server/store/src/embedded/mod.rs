@@ -14,14 +14,15 @@ use std::fmt::Display;
 use std::io::Write as _;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
 
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob,
-    PORTAL_SLOT, Reservation, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
+    Classifier, Commit, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LastCommits, LeasedJob, LoadedRecord,
+    LogEntry, NewJob, PORTAL_SLOT, Reservation, Scan, Scope, Store, StoreError, StoredValue, Tally, Window,
+    WriteOutcome,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
@@ -61,6 +62,9 @@ pub struct EmbeddedStore {
     settled_time: SettledTime,
     reservations: ReservationQueue,
     current_reservation: CurrentReservation,
+    pub(crate) classifier: OnceLock<Classifier>,
+    /// Whether the last verdict that was read has closed the portal.
+    pub(crate) is_closed: AtomicBool,
 }
 
 impl EmbeddedStore {
@@ -109,6 +113,8 @@ impl EmbeddedStore {
             settled_time: SettledTime::default(),
             reservations: ReservationQueue::default(),
             current_reservation: CurrentReservation::default(),
+            classifier: OnceLock::new(),
+            is_closed: AtomicBool::new(false),
         })
     }
 
@@ -205,12 +211,13 @@ impl EmbeddedStore {
     async fn try_commit(&self, commit: Commit, now: Timestamp) -> Result<ControlFlow<WriteOutcome, Commit>> {
         let time = self.time_bounds(now);
         let durability = commit.durability;
+        let class = self.classifier.get().and_then(|classify| commit.class(*classify));
         let reservation = self.current_reservation.clone();
         let operation = move |tables: &mut Tables<'_>| {
             if reservation.blocks(&commit) {
                 return Ok(ControlFlow::Continue(commit));
             }
-            tables.commit(commit, time).map(ControlFlow::Break)
+            tables.commit(commit, class, time).map(ControlFlow::Break)
         };
         self.writer.run_with(durability, operation).await
     }
@@ -222,7 +229,8 @@ impl EmbeddedStore {
         }
         self.mark_written(&key);
         let time = self.time_bounds(now);
-        self.writer.run(move |tables| tables.take(&key, expect, time)).await
+        let class = self.classifier.get().and_then(|classify| classify(&key, true));
+        self.writer.run(move |tables| tables.take(&key, expect, class, time)).await
     }
 }
 
@@ -349,7 +357,7 @@ impl Store for EmbeddedStore {
 
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
         let time = self.time_bounds(now);
-        self.update(move |tables| tables.append(entry, time)).await
+        self.update(move |tables| tables.append_new(entry, time)).await
     }
 
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
@@ -394,6 +402,14 @@ impl Store for EmbeddedStore {
 
     async fn postpone(&self, job: JobId, due: Timestamp) -> Result<()> {
         self.update(move |tables| tables.postpone(job, due)).await
+    }
+
+    async fn jobs(&self, lane: Lane, page: usize) -> Result<Option<Vec<(JobId, NewJob)>>> {
+        self.reader.run(move |transaction| tables::jobs(transaction, lane, page)).await
+    }
+
+    async fn last_commits(&self) -> Result<LastCommits> {
+        self.reader.run(tables::last_commits).await
     }
 
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {

@@ -6,15 +6,16 @@ use std::time::Duration;
 
 use postern_core::model::{TimeBounds, Timestamp};
 use postern_core::port::{
-    Commit, Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
-    Operation, RecordChange, Revision, StoredValue, Tally, Window, WriteOutcome, is_long_lived,
+    Checkpoint, Class, Commit, Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry,
+    MAX_POSTPONEMENT, NewJob, Operation, RecordChange, Revision, StoredValue, Tally, Window, WriteOutcome,
+    checkpoints_key, is_long_lived,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 use serde_bytes::ByteBuf;
 
 use super::tables::{
-    Change, Error, Job, LogRange, ReadRows as _, Result, Row, RowValue, Tables, WindowTimes, parse_row_key,
-    read_entries, row_key,
+    Change, Error, Job, LAST_COMMIT, LogRange, ReadRows as _, Result, Row, RowValue, Tables, WindowTimes, job_key,
+    parse_row_key, read_entries, row_key,
 };
 
 /// How long a corrupt job is kept for inspection.
@@ -23,7 +24,7 @@ const QUARANTINE_TTL: Duration = Duration::from_hours(30 * 24);
 impl Tables<'_> {
     /// Applies a commit if its conditions and limits are met. A corrupt row can only make a condition fail, and all
     /// conditions are checked before the first write, so such a failure leaves nothing to roll back.
-    pub fn commit(&mut self, commit: Commit, time: TimeBounds) -> Result<WriteOutcome> {
+    pub fn commit(&mut self, commit: Commit, class: Option<Class>, time: TimeBounds) -> Result<WriteOutcome> {
         for change in commit.records.iter().filter(|change| change.expect != Expect::Anything) {
             let current = self.rows.live::<LoadedRecord>(&change.key, time.now)?;
             if !change.expect.is_met_by(current.map(|record| record.revision)) {
@@ -49,8 +50,9 @@ impl Tables<'_> {
         }
 
         commit.resets.iter().try_for_each(|count| self.reset_attempts(count))?;
-        commit.entries.into_iter().try_for_each(|entry| self.append(entry, time))?;
+        commit.entries.into_iter().try_for_each(|entry| self.append_new(entry, time))?;
         commit.jobs.into_iter().try_for_each(|job| self.enqueue(job))?;
+        self.changes.extend(class.map(Change::Classed));
         Ok(WriteOutcome::Done(revision))
     }
 
@@ -112,10 +114,17 @@ impl Tables<'_> {
     }
 
     /// Deletes an unexpired record that matches `expect`, and returns its value.
-    pub fn take(&mut self, key: &Key, expect: Expect, time: TimeBounds) -> Result<Option<Vec<u8>>> {
+    pub fn take(
+        &mut self,
+        key: &Key,
+        expect: Expect,
+        class: Option<Class>,
+        time: TimeBounds,
+    ) -> Result<Option<Vec<u8>>> {
         let record = self.rows.live::<LoadedRecord>(key, time.now)?;
         let Some(record) = record.filter(|record| expect.is_met_by(Some(record.revision))) else { return Ok(None) };
         self.remove_record(key, time)?;
+        self.changes.extend(class.map(Change::Classed));
         Ok(Some(record.value))
     }
 
@@ -187,7 +196,15 @@ impl Tables<'_> {
         Ok(count)
     }
 
-    pub fn append(&mut self, entry: LogEntry, time: TimeBounds) -> Result<()> {
+    /// Appends an entry that is not an import. A checkpoint gets the number of the commit before this one.
+    pub fn append_new(&mut self, mut entry: LogEntry, time: TimeBounds) -> Result<()> {
+        if let Some(checkpoint) = Checkpoint::parse(&entry.value).filter(|_| entry.log == checkpoints_key()) {
+            entry.value = Checkpoint { position: self.number(LAST_COMMIT)?, ..checkpoint }.log_entry().value;
+        }
+        self.append(entry, time)
+    }
+
+    fn append(&mut self, entry: LogEntry, time: TimeBounds) -> Result<()> {
         let log = &entry.log;
         let was_backed_up = self.is_backed_up::<LogRange>(log, time)?;
         let range = match self.rows.live::<LogRange>(log, time.earliest) {
@@ -317,8 +334,4 @@ impl Tables<'_> {
             _ => Ok(()),
         }
     }
-}
-
-fn job_key(number: u64) -> Key {
-    Key::new("", number)
 }

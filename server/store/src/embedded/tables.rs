@@ -5,7 +5,10 @@ use std::ops::{Bound, Range, RangeInclusive};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use postern_core::model::Timestamp;
-use postern_core::port::{IndexRange, Key, Lane, LoadedRecord, LogEntry, MAX_POSTPONEMENT, Order, StoreError};
+use postern_core::port::{
+    Class, IndexRange, JOBS_PER_PAGE, JobId, Key, Lane, LastCommits, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob,
+    Order, StoreError,
+};
 use postern_core::rules::throttle::ThrottleState;
 use redb::{ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
 use serde::de::DeserializeOwned;
@@ -39,6 +42,12 @@ const NO_EXPIRY: i64 = i64::MAX;
 
 /// A job's position in the schedule: (queue priority, due time, job ID).
 pub(super) type ScheduleKey = (u8, i64, u64);
+
+/// Returns the key of the number of the last commit of a class, which is 0 if there was none. A file that lacks the
+/// number for access is older than classes, so its last commit may have been of any.
+pub(super) fn last_commit_name(class: Class) -> String {
+    format!("last-{class}")
+}
 
 #[derive(Debug, thiserror::Error)]
 pub(super) enum Error {
@@ -91,9 +100,15 @@ pub(super) type Result<T, E = Error> = std::result::Result<T, E>;
 /// A journaled change. Deferred writes, short-lived values, attempt counters and tallies are not journaled.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Change {
-    Written { key: Key, value: ByteBuf, expires_at: Option<Timestamp> },
+    Written {
+        key: Key,
+        value: ByteBuf,
+        expires_at: Option<Timestamp>,
+    },
     Deleted(Key),
     Appended(LogEntry),
+    /// Says that the commit has this class. A commit that only changes short-lived values has nothing else.
+    Classed(Class),
 }
 
 /// A value type that can be stored in a row.
@@ -248,6 +263,37 @@ pub(super) fn due_lanes(transaction: &ReadTransaction, now: Timestamp) -> Result
     Ok(lanes)
 }
 
+/// Returns a page of [`Store::jobs`](postern_core::port::Store::jobs). Corrupt jobs are left out.
+pub(super) fn jobs(transaction: &ReadTransaction, lane: Lane, page: usize) -> Result<Option<Vec<(JobId, NewJob)>>> {
+    let (schedule, rows) = (transaction.open_table(SCHEDULE)?, transaction.open_table(ROWS)?);
+    let scheduled = schedule.range((lane as u8, i64::MIN, 0)..=(lane as u8, i64::MAX, u64::MAX))?;
+
+    let mut jobs = None;
+    for entry in scheduled.skip(page * JOBS_PER_PAGE).take(JOBS_PER_PAGE) {
+        let (_, due, number) = entry?.0.value();
+        let jobs: &mut Vec<_> = jobs.get_or_insert_default();
+        if let Ok(Some(Row { value: Job { value, .. }, expires_at: Some(expires_at) })) = rows.row(&job_key(number)) {
+            let job = NewJob { lane, value: value.into_vec(), due: Timestamp::from_millis(due), expires_at };
+            jobs.push((JobId { lane, number }, job));
+        }
+    }
+    Ok(jobs)
+}
+
+pub(super) fn job_key(number: u64) -> Key {
+    Key::new("", number)
+}
+
+pub(super) fn last_commits(transaction: &ReadTransaction) -> Result<LastCommits> {
+    let mut last = LastCommits { any: read_number(transaction, LAST_COMMIT)?, ..LastCommits::default() };
+    for class in Class::iter() {
+        let number =
+            read_number(transaction, &last_commit_name(class))?.or(last.any.filter(|_| class == Class::Access));
+        last.by_class.extend(number.filter(|number| *number > 0).map(|number| (class, number)));
+    }
+    Ok(last)
+}
+
 /// Reads a counter or metadata value. Returns `None` if it is unset.
 pub(super) fn read_number(transaction: &ReadTransaction, name: &str) -> Result<Option<u64>> {
     match transaction.open_table(NUMBERS) {
@@ -329,11 +375,18 @@ impl<'txn> Tables<'txn> {
         Ok(())
     }
 
-    /// Increments a counter and returns the new value.
-    pub fn increment(&mut self, name: &str) -> Result<u64> {
-        let next = self.number(name)?.unwrap_or(0) + 1;
-        self.set_number(name, next)?;
-        Ok(next)
+    /// Gives the commit that has these changes the next number, and returns it.
+    pub fn number_commit(&mut self, changes: &[Change]) -> Result<u64> {
+        let last = self.number(LAST_COMMIT)?.unwrap_or(0);
+        if self.number(&last_commit_name(Class::Access))?.is_none() {
+            self.set_number(&last_commit_name(Class::Access), last)?;
+        }
+        for change in changes {
+            if let Change::Classed(class) = change {
+                self.set_number(&last_commit_name(*class), last + 1)?;
+            }
+        }
+        self.set_number(LAST_COMMIT, last + 1).map(|()| last + 1)
     }
 
     pub fn put<T: RowValue>(&mut self, key: &Key, value: &T, expires_at: Option<Timestamp>) -> Result<()> {

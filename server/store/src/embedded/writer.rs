@@ -8,7 +8,7 @@ use postern_core::port::{Durability, StoreError};
 use tokio::sync::{mpsc, oneshot};
 
 use super::file::DataFile;
-use super::tables::{self, Change, Error, LAST_COMMIT, Tables};
+use super::tables::{self, Change, Error, Tables};
 use crate::error::{Result, unavailable};
 
 /// Maximum number of operations per group commit, to bound latency.
@@ -115,7 +115,7 @@ fn commit(file: &DataFile, log: &OnceLock<Box<dyn ChangeLog>>, batch: Vec<Reques
     let committed = file.write(|tables| {
         operations.into_iter().try_for_each(|operation| operation(tables))?;
         let changes = std::mem::take(&mut tables.changes);
-        Ok(if changes.is_empty() { None } else { Some((tables.increment(LAST_COMMIT)?, changes)) })
+        Ok(if changes.is_empty() { None } else { Some((tables.number_commit(&changes)?, changes)) })
     });
 
     let outcome = committed.map(|commit| {

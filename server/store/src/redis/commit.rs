@@ -6,21 +6,17 @@ use postern_core::port::{Commit, Operation, RecordChange, Revision};
 
 use super::codec::{self, arg, length_arg, time_arg};
 use super::keys::{KeyNames, Kind};
-use super::rollback::Bookmark;
 
-/// Returns `KEYS` and `ARGV` for a commit. `revision` is the new revision of the records that are put. If a `bookmark`
-/// is given, the commit increments the commit counter, which detects lost commits (see `rollback.rs`).
+/// Returns `KEYS` and `ARGV` for a commit. `revision` is the new revision of the records that are put.
 pub(super) fn encode(
     names: &KeyNames,
     commit: &Commit,
     revision: Revision,
-    bookmark: Option<&Bookmark>,
     time: TimeBounds,
 ) -> (Vec<String>, Vec<Value>) {
     let TimeBounds { now, earliest, .. } = time;
     let mut keys = Vec::new();
-    let mut args = vec![time_arg(now), time_arg(earliest)];
-    args.extend(bookmark.map_or_else(|| vec![arg("")], |bookmark| bookmark.commit_args(commit, revision)));
+    let mut args = vec![time_arg(now), time_arg(earliest), arg(u8::from(commit.may_exceed_memory))];
 
     args.push(length_arg(&commit.records));
     for RecordChange { key, expect, operation } in &commit.records {
@@ -76,7 +72,6 @@ pub(super) fn encode(
 
     args.push(length_arg(&commit.resets));
     keys.extend(commit.resets.iter().map(|count| names.name(Kind::Count, count)));
-    keys.extend(bookmark.map(|_| names.commit_counter()));
 
     if commit.records.iter().any(RecordChange::respects_reservations) {
         keys.push(names.reservation());

@@ -4,16 +4,20 @@
 //! The script that makes a change also journals it, so no change can be missed. Writers need no settings for that. A
 //! [`JournalFeed`] tells them through Redis that somebody is reading, and how much to keep.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use fred::interfaces::{HashesInterface as _, KeysInterface as _};
 use fred::prelude::{FromValue, Value};
 use fred::types::scripts::Script;
+use postern_core::engine::{Point, Witness};
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Cause, Checkpoint, Clock as _, Content, Durability, Entropy as _, Key, LogEntry, MAX_CHECKPOINTS,
+    Cause, Checkpoint, Class, Clock as _, Content, Durability, Entropy as _, Key, LastCommits, LogEntry,
+    MAX_CHECKPOINTS,
 };
 use postern_platform::{SystemClock, SystemEntropy};
+use strum::IntoEnumIterator as _;
 use tokio::sync::watch;
 use tokio::time::timeout;
 
@@ -33,6 +37,9 @@ const MAX_BYTES: u64 = 16 << 20;
 /// The journal takes no more than one part in this many of `maxmemory`.
 const MEMORY_PARTS: u64 = 32;
 
+/// The part of a commit's number that counts. The rest is the lineage.
+const COUNT_MASK: u64 = (1 << 40) - 1;
+
 /// The most commits that one call reads.
 const PAGE_SIZE: usize = 1_000;
 
@@ -48,7 +55,7 @@ pub struct JournalFeed {
     /// The field of the journal's hash that this reader renews, and for how long.
     lease: (&'static str, Duration),
     max_bytes: u64,
-    polled_count: watch::Receiver<u64>,
+    polled_commit: watch::Receiver<Option<u64>>,
 }
 
 /// Consecutive commits from the journal.
@@ -77,12 +84,14 @@ pub struct JournaledCommit {
 type Reply = (Vec<u8>, Vec<u8>, Option<Vec<u8>>, Vec<Vec<u8>>);
 
 impl RedisStore {
-    /// Runs a script that begins with `journal.lua`. Deferred changes stay out of the journal.
+    /// Runs a script that begins with `journal.lua`. Deferred changes stay out of the journal. A commit with a `class`
+    /// becomes a witness.
     pub(super) async fn run_journaled<R: FromValue>(
         &self,
         script: &Script,
         (mut keys, mut args): (Vec<String>, Vec<Value>),
         durability: Durability,
+        class: Option<Class>,
         ack: Ack,
     ) -> Result<R> {
         let is_journaled = durability == Durability::Immediate;
@@ -95,6 +104,8 @@ impl RedisStore {
                 codec::encode_entry(None, &checkpoint.value),
                 self.names.unbacked().into(),
                 time_arg(SystemClock.now()),
+                arg(self.watch.last_commit.load(Ordering::Relaxed) & COUNT_MASK),
+                class.map_or_else(|| "".into(), arg),
             ]);
         }
 
@@ -102,21 +113,27 @@ impl RedisStore {
             let server = if is_journaled { format!("server:{}", client.server_id()) } else { String::new() };
             args.iter().cloned().chain([server.into()]).collect()
         };
-        let reply = self.primaries.eval_raw(script, &keys, &args_for, ack).await;
-        reply.and_then(Value::convert).map_err(to_store_error)
+        let mut reply = self.primaries.eval_raw(script, &keys, &args_for, ack).await.map_err(to_store_error)?;
+        if let (Some(class), Value::Array(_)) = (class, &reply) {
+            let (own, number, checkpoint): (Value, Vec<u8>, Option<Vec<u8>>) =
+                reply.convert().map_err(to_store_error)?;
+            let number = parse_number(&number)?;
+            self.watch.last_commit.store(number, Ordering::Relaxed);
+            let point =
+                checkpoint_id(checkpoint.as_deref()).map(|checkpoint| Point { checkpoint, position: Some(number) });
+            self.watch.add(point.map(|point| Witness { class, point }));
+            reply = own;
+        }
+        reply.convert().map_err(to_store_error)
     }
 
-    /// Returns the number of the last journaled commit, or `None` if there has been none.
-    pub(super) async fn last_commit(&self) -> Result<Option<u64>> {
+    pub(super) async fn read_last_commits(&self) -> Result<LastCommits> {
         let [hash, ..] = &self.names.journal();
-        let read = |client: Client| async move { client.hmget(hash, vec!["lineage", "count"]).await };
-        let (lineage, count): (Option<Vec<u8>>, Option<u64>) = match self.primaries.send(hash, Ack::Primary, read).await
-        {
-            Err(error) if codec::is_corruption(&error) => return Ok(None),
-            reply => reply.map_err(to_store_error)?,
-        };
-        let first = lineage.and_then(|lineage| parse_number(&[&lineage[..], &[0; 5]].concat()).ok());
-        Ok(first.map(|first| first + count.unwrap_or(0)))
+        let read = |client: Client| async move { client.hmget(hash, last_commit_fields()).await };
+        match self.primaries.send::<Vec<_>, _>(hash, Ack::Primary, read).await {
+            Err(error) if codec::is_corruption(&error) => Ok(LastCommits::default()),
+            fields => Ok(parse_last_commits(&fields.map_err(to_store_error)?)),
+        }
     }
 
     /// Makes the commit numbers start again at a random number, as they do in a new store.
@@ -141,7 +158,7 @@ impl JournalFeed {
     async fn open(store: &RedisStore, lease: (&'static str, Duration)) -> Result<Self> {
         let memory = store.primaries.identity_memory().await?;
         let max_bytes = memory.map_or(MAX_BYTES, |memory| MAX_BYTES.min(memory.max / MEMORY_PARTS));
-        Ok(Self { store: store.clone(), lease, max_bytes, polled_count: store.polled_journal_count.subscribe() })
+        Ok(Self { store: store.clone(), lease, max_bytes, polled_commit: store.polled_commit.subscribe() })
     }
 
     /// Returns the commits after the number `after`, or else the oldest commits that Redis still has. They are stored
@@ -162,7 +179,7 @@ impl JournalFeed {
     /// Waits until the [poll](crate::OpenStore::poll) of this process sees a new commit, so that an idle portal sends
     /// Redis no further commands. Returns early when it is time to renew the lease by a read.
     pub async fn wait_for_commits(&mut self) {
-        _ = timeout(self.lease.1 / 10, self.polled_count.changed()).await;
+        _ = timeout(self.lease.1 / 10, self.polled_commit.changed()).await;
     }
 
     /// Returns `None` if no commit has a number yet, and Redis refuses writes.
@@ -184,10 +201,33 @@ impl JournalFeed {
         Ok(Some(JournalPage {
             after: parse_number(&after)? + (commits.len() - readable.len()) as u64,
             last: parse_number(&last)?,
-            checkpoint: checkpoint.and_then(|entry| Some(Checkpoint::parse(entry.get(8..)?)?.id)),
+            checkpoint: checkpoint_id(checkpoint.as_deref()),
             commits: readable,
         }))
     }
+}
+
+/// Returns the fields of the journal's hash that [`parse_last_commits`] reads.
+pub(super) fn last_commit_fields() -> Vec<String> {
+    ["lineage", "count"].map(str::to_owned).into_iter().chain(Class::iter().map(|it| format!("last-{it}"))).collect()
+}
+
+pub(super) fn parse_last_commits(fields: &[Option<Vec<u8>>]) -> LastCommits {
+    let [Some(lineage), count, by_class @ ..] = fields else { return LastCommits::default() };
+    let Ok(first) = parse_number(&[&lineage[..], &[0; 5]].concat()) else { return LastCommits::default() };
+    let parse = |field: &Option<Vec<u8>>| str::from_utf8(field.as_ref()?).ok()?.parse::<u64>().ok();
+
+    let count = parse(count).unwrap_or(0);
+    let by_class = Class::iter().zip(by_class).filter_map(|(class, field)| {
+        let count = parse(field).unwrap_or(if class == Class::Access { count } else { 0 });
+        (count > 0).then_some((class, first + count))
+    });
+    LastCommits { any: Some(first + count), by_class: by_class.collect() }
+}
+
+/// Returns the id in an entry of the log of checkpoints.
+pub(super) fn checkpoint_id(entry: Option<&[u8]>) -> Option<u128> {
+    Some(Checkpoint::parse(entry?.get(8..)?)?.id)
 }
 
 fn parse_number(bytes: &[u8]) -> Result<u64> {
@@ -202,8 +242,12 @@ fn decode_commit(names: &KeyNames, bytes: &[u8]) -> Option<JournaledCommit> {
     let mut commit = JournaledCommit { at, changes: Vec::new(), former_records: Vec::new() };
 
     while let Some(letter) = rest.split_off_first() {
-        let (_, key) = names.parse(str::from_utf8(take_field(&mut rest)?).ok()?)?;
-        let value = take_field(&mut rest)?;
+        let (name, value) = (take_field(&mut rest)?, take_field(&mut rest)?);
+        if *letter == b'c' {
+            commit.changes.push(Change::Classed(str::from_utf8(value).ok()?.parse().ok()?));
+            continue;
+        }
+        let (_, key) = names.parse(str::from_utf8(name).ok()?)?;
         match letter {
             b'b' => commit.former_records.push((key, value.to_vec())),
             b'd' => commit.changes.push(Change::Deleted(key)),

@@ -3,7 +3,7 @@
 //! - `postern:{identity}/owner:kind:name` for identity data,
 //! - `postern:{identity}/~slot:kind:name` for all other values,
 //! - `postern:{identity}:queue:name` for the job queue,
-//! - `postern:{identity}:commits` for the commit counter,
+//! - `postern:{identity}:commits` for the memory of replicas,
 //! - `postern:{identity}:journal` and `postern:{identity}:journal-commits` for the journal,
 //! - `postern:{identity}:reservation` and `postern:{identity}:reservation-queue` while transactions contend.
 //!
@@ -93,11 +93,11 @@ impl KeyNames {
 
     /// Returns a `SCAN` pattern for records called `name`. It may yield false positives.
     pub(super) fn record_pattern(&self, name: &str) -> String {
-        format!("{}:r:{}", self.pattern(), escape_glob(name))
+        format!("{}:r:{}{}", self.pattern(), escape_glob(name), if name.ends_with('/') { "*" } else { "" })
     }
 
-    /// Returns the key that counts the commits to identity data.
-    pub(super) fn commit_counter(&self) -> String {
+    /// Returns the key of the hash that remembers replicas (see `replicas.rs`).
+    pub(super) fn replica_memory(&self) -> String {
         format!("{}{HASH_TAG}:commits", self.prefix)
     }
 

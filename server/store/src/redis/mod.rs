@@ -24,7 +24,6 @@ mod raw;
 mod replicas;
 mod replication;
 mod reservation;
-mod rollback;
 mod router;
 mod scan;
 mod scripts;
@@ -37,6 +36,7 @@ mod snapshot;
 mod standalone;
 mod tls;
 mod wait_queue;
+mod watch;
 
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, OnceLock};
@@ -44,18 +44,19 @@ use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use fred::interfaces::{KeysInterface as _, SortedSetsInterface as _};
-use fred::prelude::{Config, FredResult, Value};
+use fred::prelude::{Config, FredResult, FromValue, Value};
 use fred::types::Expiration;
+use fred::types::scripts::Script;
 use futures::future::try_join_all;
 use postern_core::model::Timestamp;
 use postern_core::port::{
-    Commit, Content, Count, Durability, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry,
-    MAX_POSTPONEMENT, NewJob, Operation, Order, RecordChange, Reservation, Revision, Scan, Scope, Store, StoreError,
+    Commit, Content, Count, Durability, Expect, IndexRange, JOBS_PER_PAGE, JobId, Key, Lane, LastCommits, LeasedJob,
+    LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Order, Reservation, Revision, Scan, Scope, Store, StoreError,
     StoredValue, Tally, Window, Write, WriteOutcome, checkpoints_key,
 };
 use postern_core::rules::settling::SettledTime;
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
-use tokio::sync::watch;
+use tokio::sync::watch::Sender;
 
 use self::batch::Batch;
 use self::client::Client;
@@ -73,14 +74,13 @@ use self::primaries::{Ack, Primaries, batched};
 pub use self::raw::{RawRedis, RawScan};
 use self::replicas::Replicas;
 pub use self::replication::Reads;
-use self::rollback::Bookmark;
-pub use self::rollback::Rollback;
 use self::router::Router;
 use self::scan::RedisScan;
 pub use self::sessions::RedisSessionRecords;
 pub use self::settings::RedisSettings;
 use self::snapshot::Snapshot;
 pub use self::tls::without_tls;
+use self::watch::Watch;
 use super::error::{OpenError, Result, report_quarantined_job, unavailable};
 use super::reservations::ReservationQueue;
 
@@ -101,9 +101,9 @@ pub struct RedisStore {
     attempts: Batch,
     counts: Batch,
     fence: Arc<OnceLock<Fence>>,
-    bookmark: Arc<Bookmark>,
-    /// The count of journaled commits that the last poll has seen.
-    polled_journal_count: watch::Sender<u64>,
+    pub(crate) watch: Arc<Watch>,
+    /// The number of the last commit that a poll has seen.
+    polled_commit: Sender<Option<u64>>,
     settled_time: SettledTime,
     reservations: ReservationQueue,
 }
@@ -136,18 +136,18 @@ impl RedisStore {
             .iter()
             .try_for_each(NodeInfo::check_at_startup)
             .map_err(unusable)?;
-        Ok(Self::new(primaries, Bookmark::new(random().map_err(unusable)?)))
+        Ok(Self::new(primaries))
     }
 
-    fn new(primaries: Primaries, bookmark: Bookmark) -> Self {
+    fn new(primaries: Primaries) -> Self {
         Self {
             names: primaries.names.clone(),
             attempts: Batch::new(&primaries, &scripts::ATTEMPT),
             counts: Batch::new(&primaries, &scripts::COUNT),
             primaries,
             fence: Arc::default(),
-            bookmark: Arc::new(bookmark),
-            polled_journal_count: watch::Sender::default(),
+            watch: Arc::default(),
+            polled_commit: Sender::default(),
             settled_time: SettledTime::default(),
             reservations: ReservationQueue::default(),
         }
@@ -155,9 +155,20 @@ impl RedisStore {
 
     /// Applies a commit that has no records, without waiting for replicas.
     async fn commit_on_primary(&self, commit: Commit, now: Timestamp) -> Result<()> {
-        let (keys, args) = commit::encode(&self.names, &commit, Revision(0), None, self.time_bounds(now));
+        let (keys, args) = commit::encode(&self.names, &commit, Revision(0), self.time_bounds(now));
         let call = self.fenced(keys, args);
-        self.run_journaled::<i64>(&scripts::COMMIT, call, commit.durability, Ack::Primary).await.map(drop)
+        self.run_journaled::<i64>(&scripts::COMMIT, call, commit.durability, None, Ack::Primary).await.map(drop)
+    }
+
+    /// Runs a script that deletes the record at `key`.
+    async fn run_deletion<R: FromValue>(
+        &self,
+        script: &Script,
+        call: (Vec<String>, Vec<Value>),
+        key: &Key,
+    ) -> Result<R> {
+        let class = self.watch.classifier.get().and_then(|classify| classify(key, true));
+        self.run_journaled(script, call, Durability::Immediate, class, Ack::Replicas).await
     }
 
     /// Returns up to `limit` positions of an index that come after `after`.
@@ -303,12 +314,12 @@ impl Store for RedisStore {
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
         commit.validate()?;
         let revision = Revision(random()?);
-        let bookmark = self.bookmark.counts(&commit).then_some(&*self.bookmark);
-        let (keys, args) = commit::encode(&self.names, &commit, revision, bookmark, self.time_bounds(now));
+        let class = self.watch.classifier.get().and_then(|classify| commit.class(*classify));
+        let (keys, args) = commit::encode(&self.names, &commit, revision, self.time_bounds(now));
         let call = self.fenced(keys, args);
 
         let ack = Ack::from(commit.durability);
-        let try_commit = || self.run_journaled::<i64>(&scripts::COMMIT, call.clone(), commit.durability, ack);
+        let try_commit = || self.run_journaled::<i64>(&scripts::COMMIT, call.clone(), commit.durability, class, ack);
         let mut reply = try_commit().await?;
         while reply == RESERVED {
             // The commit was blocked, so queue for a reservation of no keys, and retry while holding it. Only one
@@ -316,14 +327,7 @@ impl Store for RedisStore {
             let _turn = self.reserve(Vec::new()).await?;
             reply = try_commit().await?;
         }
-
-        let number = u64::try_from(reply).map_err(|_| unexpected_reply())?;
-        // Count the commit as confirmed only if it waited for the replicas. A failover is allowed to lose a deferred
-        // commit, and that must not be reported as a rollback.
-        if let (Some(bookmark), Ack::Replicas) = (bookmark, ack) {
-            bookmark.confirm_commit(&commit, number, revision);
-        }
-        Ok(if number > 0 { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
+        Ok(if reply > 0 { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
 
     async fn reserve(&self, keys: Vec<Key>) -> Result<Reservation> {
@@ -335,28 +339,15 @@ impl Store for RedisStore {
         let index = key.index_position();
         keys.extend(index.map(|(index, _)| self.names.index(key.slot(), index)));
         let position = index.map_or("", |(_, position)| position);
-        let mut args = vec![time_arg(now), codec::encode_condition(expect), arg(position)];
+        let args = vec![time_arg(now), codec::encode_condition(expect), arg(position)];
 
-        let deletion = RecordChange { key: key.clone(), expect, operation: Operation::Delete };
-        let commit = Commit { records: vec![deletion], ..Commit::default() };
-        let revision = Revision(random()?);
-        let is_counted = self.bookmark.is_access_change(&commit);
-        if is_counted {
-            keys.push(self.names.commit_counter());
-            args.extend(self.bookmark.commit_args(&commit, revision));
-        }
-
-        let call = self.fenced(keys, args);
-        let number: u64 = self.run_journaled(&scripts::DELETE, call, Durability::Immediate, Ack::Replicas).await?;
-        if is_counted {
-            self.bookmark.confirm_commit(&commit, number, revision);
-        }
-        Ok(WriteOutcome::done_if(number > 0))
+        let deleted: i64 = self.run_deletion(&scripts::DELETE, self.fenced(keys, args), key).await?;
+        Ok(WriteOutcome::done_if(deleted == 1))
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
         let call = (vec![self.names.name(Kind::Record, key)], Vec::new());
-        let removed = self.run_journaled(&scripts::TAKE, call, Durability::Immediate, Ack::Replicas).await?;
+        let removed = self.run_deletion(&scripts::TAKE, call, key).await?;
         Ok(codec::decode_record(removed, now)?.map(|record| record.value))
     }
 
@@ -455,7 +446,7 @@ impl Store for RedisStore {
         args.extend(before.iter().chain(after).map(|entry| codec::bytes(&[entry])));
         let call = self.fenced(vec![self.names.name(Kind::Log, log)], args);
         let replaced: i64 =
-            self.run_journaled(&scripts::REPLACE_ENTRIES, call, Durability::Immediate, Ack::Primary).await?;
+            self.run_journaled(&scripts::REPLACE_ENTRIES, call, Durability::Immediate, None, Ack::Primary).await?;
         Ok(WriteOutcome::done_if(replaced == 1))
     }
 
@@ -499,11 +490,30 @@ impl Store for RedisStore {
         self.primaries.run::<()>(&scripts::POSTPONE, vec![self.names.schedule(job.lane)], args).await
     }
 
+    async fn jobs(&self, lane: Lane, page: usize) -> Result<Option<Vec<(JobId, NewJob)>>> {
+        let first = page * JOBS_PER_PAGE;
+        let args = vec![arg(first), arg(first + JOBS_PER_PAGE - 1), arg(self.names.queue("job:"))];
+        let listed: Vec<Vec<Vec<u8>>> =
+            self.primaries.run(&scripts::JOBS, vec![self.names.schedule(lane)], args).await?;
+
+        let jobs = listed.iter().filter_map(|listed| {
+            let [name, due, job] = &listed[..] else { return None };
+            let LeasedJob { id, value, expires_at, .. } = codec::decode_job(lane, name, job.clone(), false).ok()?;
+            let due = Timestamp::from_millis(str::from_utf8(due).ok()?.parse().ok()?);
+            Some((id, NewJob { lane, value, due, expires_at }))
+        });
+        Ok((!listed.is_empty()).then(|| jobs.collect()))
+    }
+
+    async fn last_commits(&self) -> Result<LastCommits> {
+        self.read_last_commits().await
+    }
+
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
         if scope == Scope::Snapshot {
             return Ok(Box::new(Distinct::new(Snapshot::begin(self, now).await?)));
         }
-        Ok(Box::new(Distinct::new(RedisScan::begin(self, scope, self.last_commit().await?, now))))
+        Ok(Box::new(Distinct::new(RedisScan::begin(self, scope, self.last_commits().await?.any, now))))
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {

@@ -53,17 +53,17 @@ impl Primaries {
     /// Reads what the store remembers about its replicas, and finds out whether Redis can wait for them.
     pub(crate) async fn load_replicas(&self) -> Result<()> {
         let Self { replicas, router, names, .. } = self;
-        let counter = &names.commit_counter();
+        let memory = &names.replica_memory();
 
-        let read = |client: Client| async move { client.hget(counter, "replicas").await };
-        let remembered: Option<Option<u8>> = unless_refused(self.send(counter, Ack::Primary, read).await)?;
+        let read = |client: Client| async move { client.hget(memory, "replicas").await };
+        let remembered: Option<Option<u8>> = unless_refused(self.send(memory, Ack::Primary, read).await)?;
         replicas.has_served.store(remembered.flatten().is_some(), Ordering::Relaxed);
         replicas.follow(remembered.flatten() == Some(1));
         replicas.remember_if(router.data_pool().is_some_and(|pool| pool.online_replicas() > 1));
 
         if replicas.configured.is_none() {
             let wait = |client: Client| async move { client.command("WAIT", vec![0.into(), 1.into()]).await };
-            let reply: Option<Value> = unless_refused(self.send(counter, Ack::Primary, wait).await)?;
+            let reply: Option<Value> = unless_refused(self.send(memory, Ack::Primary, wait).await)?;
             replicas.lacks_wait.store(reply.is_none(), Ordering::Relaxed);
         }
         Ok(())

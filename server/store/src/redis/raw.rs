@@ -1,6 +1,6 @@
 //! Plain access to the keys under the store's prefix, for upgrading a store whose keys have other names.
 
-use fred::interfaces::{KeysInterface as _, ListInterface as _};
+use fred::interfaces::{HashesInterface as _, KeysInterface as _, ListInterface as _};
 
 use super::client::Client;
 use super::codec;
@@ -28,6 +28,18 @@ impl RawRedis {
         let name = &self.prefixed(name);
         let read = |client: Client| async move { client.lrange(name, 0, -1).await };
         self.0.send(name, Ack::Primary, read).await.map_err(to_store_error)
+    }
+
+    pub async fn has_field(&self, name: &str, field: &str) -> Result<bool> {
+        let name = &self.prefixed(name);
+        let read = |client: Client| async move { client.hget::<Option<Vec<u8>>, _, _>(name, field).await };
+        Ok(self.0.send(name, Ack::Primary, read).await.map_err(to_store_error)?.is_some())
+    }
+
+    pub async fn delete_fields(&self, name: &str, fields: &[String]) -> Result<()> {
+        let name = &self.prefixed(name);
+        let delete = |client: Client| async move { client.hdel(name, fields.to_vec()).await };
+        self.0.send(name, Ack::Primary, delete).await.map_err(to_store_error)
     }
 
     pub async fn set(&self, name: &str, value: Vec<u8>) -> Result<()> {

@@ -2,7 +2,7 @@
 //!
 //! Unless `redis.wait_replicas` is set, a write waits for one replica while any is online. That alone would stop
 //! waiting just when it matters, because a primary that is cut off from its replicas sees none. The store therefore
-//! *remembers* that it has replicas, in the field `replicas` of the commit counter, which no backup contains. An
+//! *remembers* that it has replicas, in a hash that no backup contains. An
 //! instance with `redis.wait_replicas = 0` clears that memory.
 
 use std::sync::atomic::{AtomicBool, Ordering};

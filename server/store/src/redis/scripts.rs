@@ -13,12 +13,12 @@ macro_rules! scripts {
 }
 
 scripts! {
-    COMMIT = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "job.lua", "window.lua", "counter.lua", "commit.lua";
+    COMMIT = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "job.lua", "window.lua", "commit.lua";
     RESERVE = "reserve.lua";
     RELEASE = "release.lua";
     TAKE = "log.lua", "journal_state.lua", "journal.lua", "take.lua";
     READ_JOURNAL = "journal_state.lua", "read_journal.lua";
-    DELETE = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "counter.lua", "delete.lua";
+    DELETE = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "record.lua", "delete.lua";
     POSITIONS = "positions.lua";
     ATTEMPT = "attempt.lua", "batch.lua";
     REFUND_ATTEMPT = "refund_attempt.lua";
@@ -27,10 +27,10 @@ scripts! {
     REPLACE_ENTRIES = "log.lua", "journal_state.lua", "journal.lua", "fence.lua", "replace_entries.lua";
     RECENT = "recent.lua";
     LEASE = "fence.lua", "due.lua", "lease.lua";
+    JOBS = "jobs.lua";
     FINISH = "finish.lua";
     POSTPONE = "postpone.lua";
-    ROLLBACK = "counter.lua", "rollback.lua";
-    POLL = "counter.lua", "due.lua", "poll.lua";
+    POLL = "journal_state.lua", "due.lua", "poll.lua";
     PROBE = "probe.lua";
     SELF_TEST = "self_test.lua";
 }

@@ -28,7 +28,6 @@ use super::keys::{KeyNames, Kind};
 use super::primaries::{Ack, Primaries};
 use super::replicas::Replicas;
 use super::replication::BARRIER_SCRIPT;
-use super::rollback::{Bookmark, Position};
 use super::{RedisSessionRecords, RedisStore, random, scripts};
 use crate::error::{Result, unavailable};
 use crate::reservations::ReservationTable as _;
@@ -135,7 +134,7 @@ impl SelfTest {
         let names = KeyNames::new(&format!("{}self-test:{:016x}:", portal.names.prefix(), random()?));
         let replicas = Arc::new(Replicas::new(Some(0)));
         let primaries = Primaries { names, replicas, ..portal.primaries.clone() };
-        let store = RedisStore::new(primaries, Bookmark::new(0));
+        let store = RedisStore::new(primaries);
         store.set_fence(&Key::new(PORTAL_SLOT, "fence"), VALUE.to_vec());
 
         let slot = Key::identity_slot("test");
@@ -146,7 +145,7 @@ impl SelfTest {
     async fn run(&self) -> Result<()> {
         let Self { store, index, .. } = self;
         let [journal, ..] = store.names.journal();
-        let keys = vec![store.names.commit_counter(), store.names.index(&index.slot, &index.index), journal];
+        let keys = vec![store.names.replica_memory(), store.names.index(&index.slot, &index.index), journal];
         store.primaries.run::<i64>(&scripts::SELF_TEST, keys, vec![arg(TTL.as_millis())]).await?;
 
         self.check_records().await?;
@@ -155,7 +154,6 @@ impl SelfTest {
         self.check_counters().await?;
         self.check_logs().await?;
         self.check_jobs().await?;
-        self.check_rollback().await?;
         self.check_sessions().await
     }
 
@@ -233,15 +231,6 @@ impl SelfTest {
         verify("a job", job.value == VALUE)
     }
 
-    async fn check_rollback(&self) -> Result<()> {
-        let store = &self.store;
-
-        // Pretends that Redis has lost a commit.
-        store.bookmark.confirm(Position { count: u32::MAX.into(), access: None });
-        verify("the commit counter", store.rollback().await?.is_some())?;
-        store.forget_rollback().await
-    }
-
     async fn check_sessions(&self) -> Result<()> {
         let sessions = RedisSessionRecords::new(&self.store, Arc::new(SystemClock));
         let expires_at = self.now + TTL;
@@ -261,7 +250,7 @@ impl SelfTest {
     async fn clean_up(&self) -> Result<()> {
         let Self { store, index, key, .. } = self;
         let names = &store.names;
-        let mut keys = vec![names.commit_counter(), names.index(&index.slot, &index.index), names.queue("last")];
+        let mut keys = vec![names.replica_memory(), names.index(&index.slot, &index.index), names.queue("last")];
         keys.extend(Kind::iter().map(|kind| names.name(kind, key)));
         keys.extend(names.journal());
 

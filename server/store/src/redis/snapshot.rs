@@ -54,7 +54,10 @@ impl Snapshot {
             end = Some(end.map_or(page.last, |end: u64| end.min(page.last)));
 
             for commit in page.commits {
-                let records = commit.changes.iter().filter(|change| !matches!(change, Change::Appended(_)));
+                let records = commit
+                    .changes
+                    .iter()
+                    .filter(|change| matches!(change, Change::Written { .. } | Change::Deleted(_)));
                 if records.count() != commit.former_records.len() {
                     return Err(missed());
                 }

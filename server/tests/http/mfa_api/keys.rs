@@ -272,7 +272,7 @@ async fn suspended_api_key_is_rejected_immediately_by_every_process() {
     let mut second_client = service.at(second);
     assert!(service.is_authorized().await && second_client.is_authorized().await);
 
-    let keys = postern::app::open_for_command(&app.config()).await.expect("a portal").0.admin.api_keys();
+    let keys = postern::open::open_for_command(&app.config()).await.expect("a portal").0.admin.api_keys();
     keys.suspend(&keys.handle(&service.key.parse().expect("a key"))).await.expect("it is suspended");
 
     assert!(!service.is_authorized().await && !second_client.is_authorized().await);

@@ -398,7 +398,7 @@ async fn restore_over_the_store_of_a_later_version_requires_discard_newer_flag()
         let postern = postern.with_account().await;
         let file = back_up(&postern);
         let store = postern.process.store().await;
-        store.put(postern_backup::version_key(), "99".into(), None, SystemClock.now()).await.expect("a store");
+        store.put(postern_maintenance::version_key(), "99".into(), None, SystemClock.now()).await.expect("a store");
         drop(store);
 
         let (status, output) = restore(&postern, &file, &["--replace"]);

@@ -200,7 +200,7 @@ mod slow {
         let (postern, dir) = with_directory(Postern::redis()).await;
         let key = damage_account(&postern).await;
         let store = postern.process.store().await;
-        store.put(postern_backup::version_key(), "11".into(), None, SystemClock.now()).await.expect("a store");
+        store.put(postern_maintenance::version_key(), "11".into(), None, SystemClock.now()).await.expect("a store");
 
         let (status, output) = postern.run(&["upgrade"], &[], &[]);
         assert_eq!(status, 0, "{output}");

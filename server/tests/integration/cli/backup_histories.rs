@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 
 use postern_admin::checks::Check;
 use postern_admin::checks::Severity::Good;
-use postern_backup::{History, version_key};
 use postern_backup_files::list_backups;
+use postern_core::engine::History;
 use postern_core::port::{Cause, Clock as _};
+use postern_maintenance::version_key;
 use postern_platform::SystemClock;
 use tempfile::TempDir;
 use testkit::commands::{ADA, Postern};
@@ -194,7 +195,7 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn served_copy_neither_prunes_nor_stops_the_original_and_is_reported() {
+    async fn served_copy_does_not_prune_the_original_and_is_reported() {
         // Try both one and three backups. With only one, the copy continues from the original's last checkpoint.
         for count in [1, 3] {
             let (mut original, dir) = with_directory(Postern::embedded().await).await;
@@ -216,7 +217,8 @@ mod slow {
             assert!(status == 1 && output.contains("Nothing was changed"), "{output}");
 
             original.process.start_again();
-            assert_red(&original, Check::Backup);
+            assert_red(&original, Check::DataLoss);
+            assert_eq!(front_page_status(&original).await, 503, "an idle portal cannot tell a copy from a loss");
             let before = list_files(dir.path());
             let (status, output) = copy.run(&["accept-loss"], &[], &[]);
             assert!(status == 1 && output.contains("another portal is writing"), "{output}");
@@ -232,21 +234,20 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn older_store_is_refused_until_it_is_restored() {
+    async fn older_store_is_closed_until_it_is_restored() {
         for (postern, backups) in
             [(Postern::embedded().await, 0), (Postern::embedded().await, 1), (Postern::redis(), 0)]
         {
             let (mut postern, dir) = with_older_store(postern, backups).await;
-            let files = list_files(dir.path());
-            let command = postern.redis.is_none().then_some(&["accounts", "invite", "grace@example.org"][..]);
 
-            // A refused start must not write anything that lets the next one pass.
-            for args in command.into_iter().chain([&["serve"][..]; 2]) {
-                let (status, output) = postern.run(args, &[], &[]);
-                assert!(status == 1 && output.contains("went back to older data"), "{args:?}: {output}");
+            // The first start must not write anything that lets the next one open.
+            for _ in 0..2 {
+                postern.process.start_again();
+                assert_eq!(front_page_status(&postern).await, 503);
+                let output = postern.process.stop().join("\n");
+                assert!(output.contains("went back to older data"), "{output}");
                 assert!(output.contains("--replace") && output.contains("accept-loss"), "{output}");
             }
-            assert_eq!(list_files(dir.path()), files);
 
             let (status, output) = restore(&postern, dir.path(), &["--replace"]);
             assert_eq!(status, 0, "{output}");
@@ -304,28 +305,25 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn earlier_loss_of_audit_events_does_not_let_an_older_redis_start() {
+    async fn earlier_loss_of_audit_events_does_not_hide_a_later_loss() {
         let (mut postern, dir) = with_first_backup(Postern::redis()).await;
         postern.process.start_again();
         let snapshot = Snapshot::take(&postern);
         succeed(&postern, &["audit", "export"]);
         postern.process.wait_for_line("audit.exported");
         snapshot.roll_back(&mut postern);
-        postern.process.wait_for_line("the store lost confirmed changes");
         postern.process.stop();
 
         let snapshot = Snapshot::take(&postern);
         serve_change(&mut postern, &["disable"], dir.path(), 0);
         snapshot.roll_back(&mut postern);
 
-        let (status, output) = postern.run(&["check-config", "--connect"], &[], &[]);
-        assert!(status == 1 && output.contains("went back to older data"), "{output}");
-        let (status, output) = postern.run(&["serve"], &[], &[]);
-        assert!(status == 1 && output.contains("went back to older data"), "{output}");
+        postern.process.start_again();
+        assert_eq!(front_page_status(&postern).await, 503);
     }
 
     #[tokio::test]
-    async fn store_from_before_an_upgrade_is_not_upgraded_again_until_the_loss_is_accepted() {
+    async fn second_upgrade_of_an_older_store_does_not_hide_its_loss() {
         let (mut postern, _dir) = with_first_backup(Postern::embedded().await).await;
         postern.process.store().await.put(version_key(), "11".into(), None, SystemClock.now()).await.expect("a store");
         let snapshot = Snapshot::take(&postern);
@@ -334,12 +332,11 @@ mod slow {
         postern.process.stop();
         snapshot.roll_back(&mut postern);
 
-        let (status, output) = postern.run(&["upgrade"], &[], &[]);
-        assert!(status == 1 && output.contains("went back to older data"), "{output}");
+        postern.process.start_again();
+        assert_eq!(front_page_status(&postern).await, 503);
 
-        for command in ["accept-loss", "upgrade", "accept-loss"] {
-            succeed(&postern, &[command]);
-        }
+        succeed(&postern, &["accept-loss"]);
+        assert_eq!(front_page_status(&postern).await, 200);
         assert_green(&postern);
     }
 
@@ -446,20 +443,26 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn newer_backup_that_is_not_authentic_does_not_stop_the_start() {
-        let (mut postern, dir) = with_first_backup(Postern::embedded().await).await;
-        let snapshot = Snapshot::take(&postern);
-        assert_eq!(postern.run(&["accounts", "disable", ADA], &[("POSTERN_BACKUP_EVERY", "never")], &[]).0, 0);
-        let newer = back_up(&postern, dir.path());
-        snapshot.roll_back(&mut postern);
-        assert_red(&postern, Check::DataLoss);
+    async fn header_of_a_backup_proves_a_loss_only_if_it_is_authentic() {
+        for is_authentic in [true, false] {
+            let (mut postern, dir) = with_first_backup(Postern::embedded().await).await;
+            let snapshot = Snapshot::take(&postern);
+            let unjournaled = [("POSTERN_BACKUP_EVERY", "never")];
+            assert_eq!(postern.run(&["accounts", "disable", ADA], &unjournaled, &[]).0, 0);
+            let newer = back_up(&postern, dir.path());
+            snapshot.roll_back(&mut postern);
 
-        let mut bytes = fs::read(&newer).expect("a file");
-        *bytes.last_mut().expect("a byte") ^= 1;
-        fs::write(&newer, bytes).expect("a file");
+            let mut bytes = fs::read(&newer).expect("a file");
+            bytes.pop();
+            let witnesses = bytes.windows(9).position(|text| text == b"witnesses").expect("a header") + 60;
+            if !is_authentic {
+                bytes[witnesses] = if bytes[witnesses] == b'A' { b'B' } else { b'A' };
+            }
+            fs::write(&newer, bytes).expect("a file");
 
-        postern.process.start_again();
-        assert_eq!(postern.process.doctor().severity(Check::DataLoss), Good);
+            postern.process.start_again();
+            assert_eq!(postern.process.doctor().has_problem(Check::DataLoss), is_authentic);
+        }
     }
 
     #[tokio::test]

@@ -241,16 +241,3 @@ fn world_executable_binary() -> tempfile::TempDir {
     fs::hard_link(from, &to).or_else(|_| fs::copy(from, &to).map(drop)).expect("the binary is built");
     dir
 }
-
-mod slow {
-    use super::*;
-    use crate::cli::backup_histories::with_older_store;
-
-    #[tokio::test]
-    async fn check_config_fails_if_the_store_went_back() {
-        for postern in [Postern::embedded().await, Postern::redis()] {
-            let (postern, _backups) = with_older_store(postern, 0).await;
-            assert_predicts_refusal(&postern, &[], "accept-loss");
-        }
-    }
-}

@@ -49,7 +49,8 @@ macro_rules! faults {
 faults! {
     Portal: portal_stops_answering;
     Store: redis_stops, redis_loses_its_replica, store_has_another_version;
-    DataLoss: redis_is_wiped, redis_restarts_from_older_files, redis_is_behind_its_backups, store_file_is_older;
+    DataLoss: redis_is_wiped, redis_restarts_from_older_files, redis_is_behind_its_backups, store_file_is_older,
+        copy_shares_the_backup_dir;
     Records: bit_flips_in_an_account;
     Clock: clock_is_wrong_at_boot, portal_was_stopped_for_days;
     Mail: mail_server_stops;
@@ -59,7 +60,7 @@ faults! {
     DirectoryRuns: directory_runs_keep_failing;
     Applications: radius_is_turned_off;
     Backup: backup_is_overdue, bit_flips_in_the_backup, backup_cannot_be_written, backups_are_of_another_portal,
-        copy_shares_the_backup_dir, journal_is_damaged;
+        journal_is_damaged;
     BackupUpload: bucket_is_unreachable;
     AuditLog: audit_log_fills_up;
     Proxy: proxy_hides_the_client;
@@ -239,8 +240,6 @@ async fn redis_restarts_from_older_files(check: Check) {
 
 async fn redis_is_behind_its_backups(check: Check) {
     let (mut postern, dir) = with_older_store(Postern::redis(), 1).await;
-    // The command closes the portal, which can then start instead of being refused.
-    succeed(&postern, "groups create staff");
     start(&mut postern);
     assert!(expect(&postern, check, Problem).await.contains("went back to older data"));
 
@@ -460,7 +459,7 @@ async fn backups_are_of_another_portal(check: Check) {
     let dir = other.process.data_dir().join("backups");
 
     let postern = installation(&[("POSTERN_BACKUP_DIR", &dir.to_string_lossy())]).await;
-    assert!(expect(&postern, check, Problem).await.contains("of another history"));
+    assert!(expect(&postern, check, Problem).await.contains("of another portal"));
 }
 
 async fn copy_shares_the_backup_dir(check: Check) {
@@ -474,7 +473,7 @@ async fn copy_shares_the_backup_dir(check: Check) {
     let file = back_up(&copy, dir.path());
 
     let text = expect(&postern, check, Problem).await;
-    for part in ["of another history", "accept-loss", &*file.file_name().expect("a name").to_string_lossy()] {
+    for part in ["A copy of the portal", "accept-loss", &*file.file_name().expect("a name").to_string_lossy()] {
         assert!(text.contains(part), "{text}");
     }
 

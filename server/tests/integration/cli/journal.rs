@@ -189,7 +189,7 @@ async fn restore_over_a_store_that_went_back_needs_the_flag_for_a_new_vault() {
     redis.stop();
     redis.start_again();
 
-    // An instance that has the later journal would refuse to start.
+    // An instance that has the later journal would close the portal.
     postern.process.set("POSTERN_BACKUP_DIR", "other-instance");
     postern.process.start_again();
     let mut browser = Browser::api_client(postern.process.address, &postern.process.origin());

@@ -19,7 +19,7 @@ const MEASURE_MEMORY: &str = "import resource, subprocess, sys; subprocess.run(s
 
 /// Makes a backup, and pads it with records of the MFA API, which a restore cannot decrypt.
 async fn padded_backup(postern: &Postern, mebibytes: usize) -> PathBuf {
-    let sealer = postern.services().await.0.maintenance.backup_sealer();
+    let sealer = postern.services().await.0.backups.backup_sealer();
     let path = back_up(postern);
     let original = fs::read(&path).expect("a file");
     let (mut decoder, header) = Decoder::begin(original.as_slice()).expect("a backup");

@@ -172,6 +172,24 @@ async fn retry_of_an_old_code_does_not_overtake_a_new_code_of_the_same_service()
 }
 
 #[tokio::test]
+async fn code_of_a_quiet_service_overtakes_the_backlog_of_a_busy_one() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    for (id, subject) in [(1, "shop")].repeat(200).into_iter().chain([(2, "library")]) {
+        let (scope, uuid) = (ApiKeyId::from([id; 16]), SubjectId::from([id; 16]));
+        let request = ServiceRequest { api_key: scope, scope, uuid, number: 1, request_id: None };
+        let email = Email { service_request: Some(Box::new(request)), ..email_with_subject(subject, &clock) };
+        enqueue_in(&*store, Lane::Service, &email, &clock).await;
+    }
+
+    let mailer = BlockingMailer::new();
+    let _worker = Worker::start(&store, mailer.clone(), &clock);
+    mailer.wait_for_started(2).await;
+
+    assert!(mailer.subjects()[..2].contains(&"library".to_owned()), "{:?}", mailer.subjects());
+}
+
+#[tokio::test]
 async fn free_worker_goes_to_a_third_service_if_two_have_occupied_all_workers() {
     let store = Arc::new(MemoryStore::default());
     let clock = Arc::new(ManualClock::default());

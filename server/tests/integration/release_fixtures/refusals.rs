@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use postern_backup::STORE_VERSION;
 use postern_core::port::{Key, PORTAL_SLOT};
+use postern_maintenance::STORE_VERSION;
 use redb::{Database, ReadableTable as _};
 
 use super::contents::{Contents, ROWS};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_backup::{current_stamp, version_key};
 use postern_core::port::{Clock as _, Key, Lane, LogEntry, NewJob, SessionRecords as _, Store as _, StoreError};
+use postern_maintenance::{current_stamp, version_key};
 use postern_platform::SystemClock;
 use postern_store::{RedisSessionRecords, RedisStore};
 use testkit::process::{MASTER_KEY, Process};

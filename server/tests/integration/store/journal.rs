@@ -56,6 +56,7 @@ impl Model {
                 entries.insert(0, value);
                 entries.truncate(capacity);
             }
+            Change::Classed(_) => {}
             Change::Appended(entry) => drop(self.logs.remove(&entry.log)),
         }
     }

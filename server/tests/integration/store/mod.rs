@@ -19,3 +19,4 @@ mod rollback;
 mod self_test;
 mod session_fixture;
 mod sessions;
+mod witnesses;

@@ -37,7 +37,7 @@ async fn poll_reports_due_lanes_the_record_and_the_index() {
 
         let revision = store.load(&record, NOW).await.expect("a reply").map(|record| record.revision);
         let expected =
-            Poll { due_lanes: vec![Lane::Logout, Lane::Invitation], revision, has_entries: true, rollback: None };
+            Poll { due_lanes: vec![Lane::Logout, Lane::Invitation], revision, has_entries: true, loss: None };
         assert_eq!(open.poll(&record, &index, NOW).await.expect("a reply"), expected);
     }
 }

@@ -13,11 +13,9 @@ use postern_store::{RedisSettings, RedisStore};
 use testkit::browser::Browser;
 use testkit::process::Process;
 use testkit::redis::RedisServer;
-use testkit::wait::until;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 const JOURNAL: &str = "postern:{identity}:journal";
-const COMMIT_COUNTER: &str = "postern:{identity}:commits";
 const MINUTE: Duration = Duration::from_mins(1);
 const POLICY: Policy = Policy {
     free_attempts: 5,
@@ -117,51 +115,10 @@ async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
     }
 
     assert!(store.commit(deletion, NOW).await.expect("a deletion needs no memory").is_done());
-    assert_eq!(key_names(&server), BTreeSet::from([COMMIT_COUNTER, JOURNAL].map(str::to_owned)));
-}
+    assert_eq!(key_names(&server), BTreeSet::from([JOURNAL.to_owned()]));
 
-#[tokio::test]
-async fn loss_of_a_deferred_commit_is_no_rollback() {
-    let mut server = RedisServer::start();
-    let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    store.put(listed("ada"), Vec::new(), None, NOW).await.expect("the store responds");
-    assert_eq!(server.cli(&["save"]), "OK");
-    assert!(store.commit(Commit::deferred(insert(listed("bob"))), NOW).await.expect("the store responds").is_done());
-
-    server.stop();
-    server.start_again();
-    until("Redis is back", async || store.ping().await.is_ok()).await;
-
-    assert_eq!(store.rollback().await.expect("the store responds"), None);
-}
-
-#[tokio::test]
-async fn restart_from_older_files_is_reported_to_every_process_until_it_is_cleared() {
-    let mut server = RedisServer::start();
-    let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    let change = async || store.put(listed("ada"), Vec::new(), None, NOW).await.expect("the store responds");
-    let restart = async |server: &mut RedisServer| {
-        server.stop();
-        server.start_again();
-        until("Redis is back", async || store.ping().await.is_ok()).await;
-    };
-
-    change().await;
-    assert_eq!(server.cli(&["save"]), "OK");
-    restart(&mut server).await;
-    assert_eq!(store.rollback().await.expect("the store responds"), None, "nothing was lost");
-
-    change().await;
-    restart(&mut server).await;
-    // New commits, whether from other processes or from this one, must not hide that a commit was lost.
-    assert_eq!(server.cli(&["hincrby", COMMIT_COUNTER, "count", "5"]), "6");
-    change().await;
-    let other = RedisStore::connect(&server.url()).await.expect("a connection");
-    let rollback = other.rollback().await.expect("the store responds").expect("a commit was lost");
-
-    assert!(rollback.to_string().contains("accept-loss"), "{rollback}");
-    other.forget_rollback().await.expect("the store responds");
-    assert_eq!(store.rollback().await.expect("the store responds"), None);
+    let revocation = Commit { may_exceed_memory: true, jobs: vec![job(1)], ..commit_of([insert(listed("new"))]) };
+    assert!(store.commit(revocation, NOW).await.expect("a revocation may exceed the limit").is_done());
 }
 
 #[tokio::test]

@@ -1,13 +1,14 @@
 //! If Redis loses a confirmed change to an account, a credential or an application, the portal admits nobody.
 
 use postern_admin::checks::Check;
+use postern_maintenance::explain_loss;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::Phone;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::commands::{ADA, Postern};
-use testkit::mfa_api::{service, totp_user};
+use testkit::mfa_api::{allow_email, send_email_code, service, totp_user};
 use testkit::process::Process;
 use testkit::radius::{Outcome, RadiusClient};
 use testkit::redis::RedisServer;
@@ -64,6 +65,27 @@ async fn go_back(postern: &mut Postern) {
 fn succeed(postern: &Postern, args: &[&str]) {
     let (status, output) = postern.run(args, &[], &[]);
     assert_eq!(status, 0, "{output}");
+}
+
+/// Starts an instance with a backup folder of its own, and waits for its first backup.
+fn with_backups(mut postern: Postern) -> Postern {
+    postern.process.set("POSTERN_BACKUP_DIR", "backups");
+    postern.process.start_again();
+    postern.process.wait_for_line("backup made");
+    postern
+}
+
+async fn add_vault_entry(process: &Process) {
+    let mut browser = Browser::api_client(process.address, &process.origin());
+    let request = browser.request(Method::POST, "/api/v1/vault/totps").header("X-User-Hash", "a".repeat(32));
+    browser.send(request.json(&json!({ "totps": [{ "enc_secret": "secret" }] }))).await.expect(200);
+}
+
+/// Returns what `doctor` says about a loss, which must be a problem.
+fn loss_advice(process: &Process) -> String {
+    let report = process.doctor();
+    assert!(report.has_problem(Check::DataLoss), "{report:#?}");
+    report.findings().iter().filter(|it| it.check == Check::DataLoss).map(|it| it.text.as_str()).collect()
 }
 
 mod slow {
@@ -191,7 +213,7 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn lost_audit_events_only_turn_doctor_red() {
+    async fn lost_bookkeeping_is_no_alarm() {
         let mut postern = Postern::redis().with_account().await.running();
         postern.accounts(&["disable", ADA]).expect("an account");
         save(&postern);
@@ -201,6 +223,120 @@ mod slow {
         go_back(&mut postern).await;
 
         assert_eq!(status(&postern.process, "/sign-in").await, 200);
-        assert!(postern.process.doctor().has_problem(Check::DataLoss));
+        assert!(!postern.process.doctor().has_problem(Check::DataLoss));
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn email_code_whose_use_was_lost_does_not_work_again() {
+        let mut app = TestApp::open(Backend::redis()).await;
+        let mut service = service(&app).await;
+        allow_email(&app, &service, 10).await;
+        let (path, code) = send_email_code(&app, &mut service, ADA).await;
+        assert_eq!(app.redis().cli(&["save"]), "OK");
+
+        service.post(&path, code.clone()).await.expect(200);
+        crash(app.redis());
+
+        let mut browser = Browser::new(app.address, &app.origin);
+        until("the portal is ready", async || browser.get("/readyz").await.status == 200).await;
+        assert_eq!(browser.get("/sign-in").await.status, 200);
+        assert!(matches!(service.post(&path, code).await.status, 400..500));
+        let loss = app.services().backend.loss().await.expect("a store").expect("a verdict");
+        assert!(explain_loss(&loss).contains("lacks the use of one-time codes."), "{loss:?}");
+    }
+
+    #[tokio::test]
+    async fn lost_vault_entry_turns_doctor_red_and_stops_nothing() {
+        for is_running in [true, false] {
+            let mut postern = with_backups(Postern::redis().with_account().await);
+            save(&postern);
+            add_vault_entry(&postern.process).await;
+            if is_running {
+                go_back(&mut postern).await;
+            } else {
+                postern.process.stop();
+                crash(postern.redis.as_mut().expect("a portal over Redis"));
+                postern.process.start_again();
+            }
+
+            assert_eq!(status(&postern.process, "/sign-in").await, 200);
+            let advice = loss_advice(&postern.process);
+            assert!(advice.contains("lacks changes to vaults.") && !advice.contains("admits nobody"), "{advice}");
+        }
+    }
+
+    #[tokio::test]
+    async fn one_command_from_the_message_leads_two_instances_to_a_green_doctor() {
+        for is_restored in [true, false] {
+            let mut first = with_backups(Postern::redis().with_account().await);
+            let mut second = Postern::without_store();
+            second.process.set("POSTERN_REDIS_URL", &first.redis.as_ref().expect("a portal over Redis").url());
+            let mut second = with_backups(second);
+            save(&first);
+            add_vault_entry(&first.process).await;
+            first.accounts(&["disable", ADA]).expect("an account");
+            for postern in [&mut first, &mut second] {
+                postern.process.stop();
+                postern.process.start_again();
+            }
+            go_back(&mut first).await;
+            assert_eq!(status(&first.process, "/sign-in").await, 503);
+
+            let advice = loss_advice(&second.process);
+            let start = if is_restored { "restore " } else { "accept-loss" };
+            let mut commands = advice.split('`').filter_map(|text| text.strip_prefix("postern "));
+            let command = commands.find(|command| command.starts_with(start)).expect(&advice);
+            first.process.stop();
+            second.process.stop();
+            succeed(&second, &command.split(' ').collect::<Vec<_>>());
+
+            for postern in [&mut first, &mut second] {
+                postern.process.start_again();
+                postern.process.wait_for_line("backup made");
+                assert_eq!(status(&postern.process, "/sign-in").await, 200);
+                let report = postern.process.doctor();
+                assert!(!report.has_problem(Check::DataLoss) && !report.has_problem(Check::Backup), "{report:#?}");
+                succeed(postern, &["restore", "--check", "backups"]);
+            }
+            assert_eq!(first.json(&["list"])[0]["status"] == "disabled", is_restored);
+        }
+    }
+
+    #[tokio::test]
+    async fn copy_that_shares_the_folder_does_not_close_a_portal_in_a_rolling_restart() {
+        let first = with_backups(Postern::redis().with_account().await);
+        let dir = first.process.data_dir().join("backups");
+        let dir = dir.to_str().expect("a path");
+        let mut copy = Postern::without_store();
+        copy.process.set("POSTERN_BACKUP_DIR", dir);
+        succeed(&copy, &["restore", dir]);
+        copy.accounts(&["disable", ADA]).expect("an account");
+
+        let mut second = Postern::without_store();
+        second.process.set("POSTERN_REDIS_URL", &first.redis.as_ref().expect("a portal over Redis").url());
+        second.process.set("POSTERN_BACKUP_DIR", dir);
+        let second = second.running();
+
+        for process in [&first.process, &second.process] {
+            assert!(loss_advice(process).contains("A copy of the portal"));
+            assert_eq!(status(process, "/sign-in").await, 200);
+        }
+    }
+
+    #[tokio::test]
+    async fn revocations_succeed_in_a_full_redis_and_write_nothing_when_repeated() {
+        let postern = Postern::redis().with_account().await;
+        let redis = postern.redis.as_ref().expect("a portal over Redis");
+        succeed(&postern, &["accounts", "list"]);
+        assert_eq!(redis.cli(&["config", "set", "maxmemory", "1"]), "OK");
+
+        for command in [&["accounts", "sign-out", ADA][..], &["accounts", "disable", ADA]] {
+            succeed(&postern, command);
+            let commits = redis.cli(&["hget", "postern:{identity}:journal", "count"]);
+            succeed(&postern, command);
+            assert_eq!(redis.cli(&["hget", "postern:{identity}:journal", "count"]), commits, "{command:?}");
+        }
+        assert_eq!(postern.json(&["list"])[0]["status"], "disabled");
+        postern.accounts(&["enable", ADA]).expect_err("Redis is full");
     }
 }

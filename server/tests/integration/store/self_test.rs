@@ -97,7 +97,7 @@ async fn concurrent_self_tests_pass_and_change_no_data() {
     assert_eq!(digest.len(), 40, "{digest}");
 
     try_join_all((0..4).map(|_| store.self_test())).await.expect("all pass");
-    assert_eq!(store.rollback().await.expect("the store responds"), None);
+    assert_eq!(store.check_loss().await.expect("the store responds"), None);
     assert_eq!(server.cli(&["debug", "digest"]), digest);
 }
 

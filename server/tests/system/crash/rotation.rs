@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use fastrand::Rng;
-use postern::app;
+use postern::open::open_for_command;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Network, SubjectId};
 use postern_core::port::{Clock as _, Key, Store};
@@ -83,7 +83,7 @@ impl Instances {
 
     /// Opens the MFA API directly. With the embedded store, the portal must be stopped.
     async fn mfa_api(&self) -> MfaApi {
-        app::open_for_command(&self.postern.config()).await.expect("a portal").0.mfa_api.clone()
+        open_for_command(&self.postern.config()).await.expect("a portal").0.mfa_api.clone()
     }
 }
 

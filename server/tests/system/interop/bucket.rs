@@ -110,17 +110,19 @@ async fn rejected_s3_upload_is_logged() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn upload_suits_a_bucket_that_demands_a_checksum_and_one_that_refuses_it() {
-    for (wants_checksum, refusal) in [
+    for (wants_checksum, status, refusal) in [
         (
             true,
+            StatusCode::BAD_REQUEST,
             "Content-MD5 OR x-amz-checksum- HTTP header is required for Put Object requests with Object Lock parameters",
         ),
-        (false, "Unsupported header 'x-amz-checksum-sha256'"),
+        (false, StatusCode::BAD_REQUEST, "Unsupported header 'x-amz-checksum-sha256'"),
+        (false, StatusCode::NOT_IMPLEMENTED, ""),
     ] {
         let put = async move |headers: HeaderMap, body: Bytes| {
             let is_named = headers[USER_AGENT].as_bytes().starts_with(b"Postern/");
             if headers.contains_key("x-amz-checksum-sha256") != wants_checksum {
-                Err((StatusCode::BAD_REQUEST, refusal))
+                Err((status, refusal))
             } else if body.is_empty() || !is_named {
                 Err((StatusCode::FORBIDDEN, "no body, or an unknown client"))
             } else {
@@ -255,6 +257,28 @@ fn instance_without_files_notices_an_older_or_emptied_redis() {
 }
 
 #[test]
+fn bucket_alone_closes_a_portal_that_has_lost_access() {
+    let (server, _moto) = start_s3();
+    let mut redis = RedisServer::start();
+    let [(mut first, _first_key), (mut second, _second_key)] = [(); 2].map(|()| with_bucket(&server));
+    first.set("POSTERN_REDIS_URL", &redis.url());
+    second.set("POSTERN_REDIS_URL", &redis.url());
+    first.start_again();
+    first.wait_for_line("backups copied");
+    // This snapshot has the lease of the running instance, and the journal file has begun before it.
+    succeed(&first, &["accounts", "invite", "leaver@example.org"]);
+    assert_eq!(redis.cli(&["save"]), "OK");
+    succeed(&first, &["accounts", "disable", "leaver@example.org"]);
+    first.stop();
+    redis.stop();
+    redis.start_again();
+
+    second.start_again();
+
+    assert!(second.wait_for_line("The portal admits nobody").contains("download s3://company/mfa"));
+}
+
+#[test]
 fn new_machine_and_snapshot_are_behind_the_journal_in_the_bucket() {
     let (server, _moto) = start_s3();
     let (mut old, _old_key) = with_bucket(&server);
@@ -283,9 +307,9 @@ fn new_machine_and_snapshot_are_behind_the_journal_in_the_bucket() {
 
 /// Gives the store of a stopped portal the previous version, so that it needs an upgrade.
 async fn make_outdated(portal: &Process) {
-    let previous = (postern_backup::STORE_VERSION - 1).to_string();
+    let previous = (postern_maintenance::STORE_VERSION - 1).to_string();
     let store = portal.store().await;
-    store.put(postern_backup::version_key(), previous.into(), None, SystemClock.now()).await.expect("a store");
+    store.put(postern_maintenance::version_key(), previous.into(), None, SystemClock.now()).await.expect("a store");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -4,8 +4,6 @@ use postern_core::port::{Key, PORTAL_SLOT};
 use postern_identity::accounts::tables;
 use postern_identity::people::tables::is_derived;
 
-use crate::master_keys::is_sealed_by_api_secret;
-
 /// The name of a vault's root record.
 pub(super) const VAULT: &str = "vault";
 
@@ -21,11 +19,6 @@ pub(super) fn record_kind(key: &Key) -> &str {
 #[expect(clippy::disallowed_methods, reason = "handles the keys of all features")]
 pub(crate) fn vault_of(key: &Key) -> Option<Key> {
     (record_kind(key) == VAULT).then(|| Key::new(key.slot(), VAULT))
-}
-
-/// Returns whether changes to this record leave no event in the audit log.
-pub(crate) fn is_unaudited(key: &Key) -> bool {
-    vault_of(key).is_some() || is_sealed_by_api_secret(key.name())
 }
 
 pub(super) fn is_vault_data(key: &Key) -> bool {

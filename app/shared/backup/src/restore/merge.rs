@@ -7,28 +7,31 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use postern_core::engine::records;
+use postern_core::engine::{History, Loss, records};
 use postern_core::model::{Timestamp, User};
-use postern_core::port::{Cause, Checkpoint, Content, Key, Scope, Store, StoreError, StoredValue, checkpoints_key};
+use postern_core::port::{
+    Cause, Checkpoint, Class, Content, Key, Scope, Store, StoreError, StoredValue, checkpoints_key,
+};
 use postern_identity::accounts::tables::{self, DELETIONS_LIMITS, USER};
 use postern_identity::audit::is_audit_key;
 use postern_identity::people::tables::is_derived;
 
-use super::keys::{SHARED_VAULT_SLOT, VAULT, is_carried_over, is_unaudited, is_vault_data, record_kind, vault_of};
+use super::keys::{SHARED_VAULT_SLOT, VAULT, is_carried_over, is_vault_data, record_kind, vault_of};
 use super::plan::RestorePlan;
 use super::report::RestoreReport;
 use super::restorer::Restorer;
 use super::snapshot::{Snapshot, trim_audit_log};
-use crate::damage::placeholders;
-use crate::history::History;
-use crate::loss::loss_key;
-use crate::master_keys;
 use crate::scratch::{ValueKind, Values};
-use crate::version::{Stamp, State, version_key};
+use postern_maintenance::damage::placeholders;
+use postern_maintenance::master_keys;
+use postern_maintenance::{Stamp, State, version_key};
 
 /// For how long a backup that was made to move the store counts as a move. An older one has probably been restored
 /// already, so it is treated as a regular backup.
 const MAX_MIGRATION_AGE: Duration = Duration::from_hours(24);
+
+const LACKS_LOST_ACCESS: &str = "that store has lost changes to accounts, credentials or applications, and this backup \
+    lacks them too, so access that they revoked would work again. `postern doctor` names the best file, if there is one";
 
 impl Restorer {
     /// Plans a restore by merging a snapshot with the store that it replaces, if there is one. Nothing is written to
@@ -37,7 +40,8 @@ impl Restorer {
     pub async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> Result<RestorePlan, StoreError> {
         let backup = snapshot.values;
         let age = snapshot.as_of.until(self.now);
-        let advice = if master_keys::has_keys_for(&backup, &self.sealer, snapshot.as_of)? {
+        let keys = backup.get(&master_keys::list_key(), ValueKind::Record)?;
+        let advice = if master_keys::has_keys_for(keys, &self.sealer, snapshot.as_of) {
             "No earlier backup in the same directory has an intact copy"
         } else {
             "Add all previous master keys to master_key"
@@ -45,13 +49,8 @@ impl Restorer {
 
         // These records describe the old store, so they are dropped. Without `unused-began`, the period after which
         // unused vaults expire starts again at the restore.
-        let obsolete = [
-            version_key(),
-            master_keys::list_key(),
-            loss_key(),
-            tables::emptied_marker(),
-            Key::new(SHARED_VAULT_SLOT, "unused-began"),
-        ];
+        let obsolete =
+            [version_key(), master_keys::list_key(), Loss::key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
         backup.remove_if(|key| obsolete.contains(key) || is_derived(key), |_| Ok(true))?;
 
         let mut merge = Merge {
@@ -67,6 +66,13 @@ impl Restorer {
         {
             merge.report.is_move = false;
             merge.report.problems.insert(format!("cannot read all of the existing store: {error}"));
+        }
+        if let Some(replaced) = replaced
+            && let Ok(Some(loss)) = Loss::load(replaced, self.now).await
+            && loss.is_closed
+            && loss.lost.iter().any(|lost| lost.class == Class::Access && !merge.history.contains(lost.point))
+        {
+            merge.report.add_problem(LACKS_LOST_ACCESS.to_owned());
         }
         // Restoring the backup of a move twice needs no warning. The old store was closed to writes when the backup was
         // made, so the first restore cannot have lost any revocations.
@@ -146,58 +152,22 @@ impl Merge<'_> {
         history: &History,
         is_closed: bool,
     ) -> Result<(), StoreError> {
-        let is_superseded = if is_closed {
-            // A store marked as moved or restoring has no changes after its last checkpoint.
-            history.checkpoints.first().is_none_or(|last| self.history.checkpoints.contains(last))
-        } else {
-            // An open store that is behind the snapshot may have been changed since its last checkpoint. Only commit
-            // numbers can rule that out.
-            history.end().is_some_and(|end| end.position.is_some() && self.history.goes_beyond(end))
-        };
-        if is_superseded {
+        // A store marked as moved or restoring has no changes after its last checkpoint.
+        if is_closed && history.checkpoints.first().is_none_or(|last| self.history.checkpoints.contains(last)) {
             return Ok(());
         }
 
-        // A store that was rolled back and has only been running since has nothing to lose. Its audit log shows any
-        // changes to the accounts that both have, and the caller checks that.
         let is_newer_version = Stamp::load(store, self.restorer.now).await?.is_some_and(Stamp::is_newer);
-        if history.has_only_gone_back_from(&self.history)
-            && !is_newer_version
-            && self.has_same_unaudited_data(store).await?
-        {
+        let has_only_gone_back = history.position.is_some()
+            && history.parting_from(&self.history).1.is_some()
+            && !history.supersedes(&self.history)
+            && !self.history.supersedes(history);
+        if has_only_gone_back && !is_newer_version {
+            // No restore keeps waiting codes, so their use is nothing to lose.
+            self.report.has_diverged = self.history.lacks(history).iter().any(|own| own.class > Class::Code);
             return Ok(());
         }
         self.look_for_user_data(store).await
-    }
-
-    /// Returns whether the snapshot has each account of the store, and both have the same vaults and users of the MFA
-    /// API.
-    async fn has_same_unaudited_data(&self, store: &dyn Store) -> Result<bool, StoreError> {
-        let now = self.restorer.now;
-        let equal = self.backup.scratch.values();
-        let mut scan = store.scan(Scope::Everything, now).await?;
-        while let Some(values) = scan.next().await? {
-            for value in values.iter().filter(|value| value.is_long_lived(now)) {
-                let Content::Record(record, _) = &value.content else { continue };
-                let copy = self.backup.get(&value.key, ValueKind::Record)?;
-                if is_unaudited(&value.key) {
-                    if !matches!(&copy, Some(Content::Record(copy, _)) if copy.value == record.value) {
-                        return Ok(false);
-                    }
-                    equal.insert(&value.key, &value.content)?;
-                } else if copy.is_none() && self.restorer.is_user_data(value) {
-                    return Ok(false);
-                }
-            }
-        }
-
-        for value in self.backup.select(is_unaudited) {
-            let value = value?;
-            if matches!(value.content, Content::Record(..)) && equal.get(&value.key, ValueKind::Record)?.is_none() {
-                return Ok(false);
-            }
-        }
-        Ok(true)
     }
 
     /// Notes in the report whether a store that the restore would overwrite has any user data.

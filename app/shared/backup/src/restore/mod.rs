@@ -11,7 +11,7 @@ mod report;
 mod restorer;
 mod snapshot;
 
-pub(crate) use keys::{is_unaudited, vault_of};
+pub(crate) use keys::vault_of;
 pub use plan::RestorePlan;
 pub use report::RestoreReport;
 pub use restorer::{Restorer, VaultPages};

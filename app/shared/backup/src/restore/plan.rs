@@ -1,5 +1,8 @@
 //! Writes a restored store, in an order that lets an interrupted restore be repeated.
 
+use std::pin::pin;
+
+use futures::TryStreamExt as _;
 use futures::future::try_join_all;
 use postern_core::engine::{InternalError, Result};
 use postern_core::model::{Timestamp, UserId};
@@ -14,13 +17,12 @@ use postern_identity::people::tables::rebuild_marker;
 use postern_identity::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES};
 
 use super::report::RestoreReport;
-use crate::backup::BackupSealer;
-use crate::open::restored_key;
+use crate::backup::{BackupSealer, Backups};
 use crate::queued_jobs;
 use crate::scratch::{ValueKind, Values};
-use crate::service::Maintenance;
-use crate::tables::{demo_marker, organisation_marker};
-use crate::version::{State, version_key, write_version};
+use postern_maintenance::restored_key;
+use postern_maintenance::tables::{demo_marker, organisation_marker};
+use postern_maintenance::{State, version_key, write_version};
 
 /// The contents of a restored store.
 pub struct RestorePlan {
@@ -72,14 +74,15 @@ impl RestorePlan {
     /// store, which then replaces `store`.
     pub async fn keep_queued_jobs(&self, store: &dyn Store, sealer: &BackupSealer) -> Result<(), StoreError> {
         let [_, newer] = &self.parts;
-        while let Some(page) = queued_jobs::next_page(store, sealer, self.now).await? {
+        let mut pages = pin!(queued_jobs::pages(store, sealer.clone()));
+        while let Some(page) = pages.try_next().await? {
             newer.extend(&page)?;
         }
         Ok(())
     }
 
     /// Writes the planned values to `store`, and removes everything else from it. Call
-    /// [`Maintenance::complete_restore`] afterwards.
+    /// [`Backups::complete_restore`] afterwards.
     ///
     /// `store` must be empty, or be the store that the plan was merged with. Records that the plan keeps from that
     /// store are never deleted, so an interrupted restore can be retried. The store cannot be opened until the final
@@ -198,7 +201,7 @@ impl RestorePlan {
     }
 }
 
-impl Maintenance {
+impl Backups {
     /// Finishes a restore. This rebuilds the derived records, and queues the jobs that were taken along from the old
     /// store. An ordinary backup has no jobs, so it also queues again those that follow a change to an account. Unless
     /// the restore is a move to another store, it queues a notice to every account, which is sent if the account is
@@ -211,9 +214,9 @@ impl Maintenance {
         as_of: Timestamp,
         on_progress: impl Fn(u64, u64),
     ) -> Result<()> {
-        let ids = self.user_ids().await?;
+        let ids = self.maintenance.user_ids().await?;
         let accounts = ids.len() as u64;
-        self.rebuild_accounts(&ids, |done| on_progress(done, 2 * accounts)).await?;
+        self.maintenance.rebuild_accounts(&ids, |done| on_progress(done, 2 * accounts)).await?;
 
         let now = self.identity.now();
         queued_jobs::requeue(&*self.identity.backend.store, &self.backup_sealer(), now).await?;

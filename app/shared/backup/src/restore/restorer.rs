@@ -13,9 +13,9 @@ use postern_identity::factor_method::FactorMethod;
 
 use super::keys::{VAULT, record_kind};
 use crate::backup::BackupSealer;
-use crate::damage::is_damaged;
-use crate::master_keys;
 use crate::scratch::{ValueKind, Values};
+use postern_maintenance::damage::is_damaged;
+use postern_maintenance::master_keys;
 
 /// Returns the store keys of a vault's storage pages, or `None` if its root record is unreadable.
 pub type VaultPages = fn(&Sealer, &Key, &[u8]) -> Option<Vec<Key>>;

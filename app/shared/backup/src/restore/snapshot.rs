@@ -9,8 +9,8 @@ use postern_identity::people::tables::is_derived;
 
 use super::keys::vault_of;
 use crate::backup::BackupSealer;
-use crate::master_keys::has_keys_for;
 use crate::scratch::{ValueKind, Values};
+use postern_maintenance::master_keys::{has_keys_for, list_key};
 
 /// The contents of a backup, with its journal applied.
 pub struct Snapshot {
@@ -28,7 +28,7 @@ impl Snapshot {
     /// that it encrypted only look damaged and must not be replaced with earlier copies.
     pub fn damaged_keys(&self, sealer: &BackupSealer) -> Result<BTreeSet<Key>, StoreError> {
         let mut damaged = BTreeSet::new();
-        if has_keys_for(&self.values, &sealer.sealer, self.as_of)? {
+        if has_keys_for(self.values.get(&list_key(), ValueKind::Record)?, &sealer.sealer, self.as_of) {
             for page in self.values.pages(|key| !is_derived(key)) {
                 damaged
                     .extend(page?.into_iter().filter(|value| sealer.is_damaged_record(value)).map(|value| value.key));

@@ -31,6 +31,8 @@
 mod attempts;
 pub mod ceremony;
 mod context;
+mod history;
+mod loss;
 mod outcome;
 mod record_key;
 pub mod records;
@@ -39,6 +41,8 @@ mod verify;
 
 pub use attempts::AttemptCounter;
 pub use context::{VerificationContext, Verified, attempts_key};
+pub use history::{History, MAX_COMMIT_DISTANCE, Point, Witness};
+pub use loss::{EMAIL_CODE_PREFIX, Evidence, Loss, LostFile};
 pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError, none_if_refused};
 pub use record_key::KIB;
 pub use record_key::RecordKey;

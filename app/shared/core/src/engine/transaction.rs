@@ -231,6 +231,11 @@ impl<'a> Transaction<'a> {
         self.commit.jobs.push(job);
     }
 
+    /// Lets the commit succeed in a full Redis (see [`Commit::may_exceed_memory`]).
+    pub const fn allow_in_full_store(&mut self) {
+        self.commit.may_exceed_memory = true;
+    }
+
     /// Makes the next commit [deferred](Durability::Deferred): it is not flushed to disk at once, so a crash may lose
     /// it.
     pub const fn defer(&mut self) {

@@ -4,8 +4,8 @@ use async_trait::async_trait;
 
 use super::reservation::Reservation;
 use super::store::{
-    Commit, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Result, Scan,
-    Scope, Store, StoredValue, Tally, Window, WriteOutcome,
+    Commit, Count, Expect, IndexRange, JobId, Key, Lane, LastCommits, LeasedJob, LoadedRecord, LogEntry, NewJob,
+    Result, Scan, Scope, Store, StoredValue, Tally, Window, WriteOutcome,
 };
 use crate::model::Timestamp;
 use crate::rules::settling::SettledTime;
@@ -83,6 +83,8 @@ forwarded! {
     lease(lane: Lane, until: Timestamp, now: Timestamp) -> Option<LeasedJob>;
     finish(job: JobId) -> ();
     postpone(job: JobId, due: Timestamp) -> ();
+    jobs(lane: Lane, page: usize) -> Option<Vec<(JobId, NewJob)>>;
+    last_commits() -> LastCommits;
     scan(scope: Scope, now: Timestamp) -> Box<dyn Scan>;
     import(values: Vec<StoredValue>, now: Timestamp) -> ();
     room_for_audit_log() -> u64;

@@ -19,10 +19,10 @@ pub use sessions::SessionRecords;
 pub use status::{MailServer, StoreMemory, StoreStatus};
 pub use store::Key;
 pub use store::{
-    Cause, Checkpoint, Commit, Content, Count, Durability, Expect, IndexRange, JobId, Lane, LeasedJob, LoadedRecord,
-    LogEntry, MAX_CHECKPOINTS, MAX_COMMIT_SIZE, MAX_POSTPONEMENT, NewJob, Operation, Order, PORTAL_SLOT, Quota,
-    RecordChange, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
-    checkpoints_key, is_long_lived,
+    Cause, Checkpoint, Class, Classifier, Commit, Content, Count, Durability, Expect, IndexRange, JOBS_PER_PAGE, JobId,
+    Lane, LastCommits, LeasedJob, LoadedRecord, LogEntry, MAX_CHECKPOINTS, MAX_COMMIT_SIZE, MAX_POSTPONEMENT, NewJob,
+    Operation, Order, PORTAL_SLOT, Quota, RecordChange, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally,
+    Window, Write, WriteOutcome, checkpoints_key, is_long_lived,
 };
 pub use work::{BlockingPool, Work, WorkError, WorkOrder, WorkPriority, WorkSlot};
 

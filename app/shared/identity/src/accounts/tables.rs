@@ -10,7 +10,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::model::{ActivityCategory, Event, FactorKind, Network, Timestamp, User, UserId, UserName};
-use postern_core::port::{Key, PORTAL_SLOT};
+use postern_core::port::Key;
 use postern_core::rules::settling::ClockReading;
 use postern_core::seal::LookupKey;
 
@@ -118,11 +118,6 @@ pub fn login_name(lookup: &LookupKey, name: &str) -> RecordKey<UserId> {
 /// The log of the ids of deleted accounts, which stops a restore from reviving them.
 pub fn deletions() -> Key {
     Key::new(Key::identity_slot("accounts"), "deletions")
-}
-
-/// A flag that exists while the store is known to have lost all its accounts.
-pub fn emptied_marker() -> Key {
-    Key::new(PORTAL_SLOT, "data-loss/emptied")
 }
 
 /// The time at which the newest invitation expires.

@@ -57,7 +57,7 @@ impl AuditDifference {
 impl AuditEvent {
     /// Decrypts a stored record if it is a pending audit event, and returns `None` for any other record. An event is
     /// pending from the commit that writes it until it is moved into a chain.
-    pub fn from_pending(key: &Key, ciphertext: &[u8], sealer: &Sealer) -> Option<Self> {
+    fn from_pending(key: &Key, ciphertext: &[u8], sealer: &Sealer) -> Option<Self> {
         let (_, id) = key.index_position()?;
         if *key != *tables::pending(id) {
             return None;
@@ -65,20 +65,14 @@ impl AuditEvent {
         records::open::<PackedEvent>(sealer, key, ciphertext).ok()?.unpack()
     }
 
-    /// Returns whether this event records a change to the stored data. If such an event is missing from a store, that
-    /// store has lost data. A sign-in counts as a change, because it uses up a code.
-    pub fn is_change(&self) -> bool {
-        match self.action {
-            Action::CommandRun => !matches!(self.detail.as_deref(), Some("backup" | "accept-loss")),
-            Action::SignInFailed | Action::HeldEmailsRead => false,
-            action => action.category() != "audit",
-        }
-    }
-
     /// Returns whether this is a change that somebody would have to repeat if it were lost, such as a revocation.
     pub fn is_lasting_change(&self) -> bool {
-        let is_lasting = matches!(Class::of(self), Class::Changes | Class::SelfService);
-        self.is_change() && (is_lasting || self.action.category() == "api_key")
+        match self.action {
+            Action::CommandRun if matches!(self.detail.as_deref(), Some("backup" | "accept-loss")) => false,
+            Action::SignInFailed | Action::HeldEmailsRead => false,
+            action if action.category() == "audit" => false,
+            action => action.category() == "api_key" || matches!(Class::of(self), Class::Changes | Class::SelfService),
+        }
     }
 }
 

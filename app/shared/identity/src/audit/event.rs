@@ -165,6 +165,34 @@ impl Action {
         self.name().split('.').next().unwrap_or_default()
     }
 
+    /// Returns whether the action takes access away, so that it must succeed in a full store.
+    pub const fn is_revocation(self) -> bool {
+        matches!(
+            self,
+            Self::AccountDeleted
+                | Self::AccountDisabled
+                | Self::AccountReported
+                | Self::AdminTokenRevoked
+                | Self::ApiKeyDeleted
+                | Self::ApiKeyDisabled
+                | Self::ApiKeySuspended
+                | Self::AppPasswordRemoved
+                | Self::ApplicationRemoved
+                | Self::ApplicationSecretRemoved
+                | Self::FactorRemoved
+                | Self::FactorsReset
+                | Self::GroupDeleted
+                | Self::GroupLeft
+                | Self::HardwareTokenWithdrawn
+                | Self::InvitationRevoked
+                | Self::RefreshTokenReused
+                | Self::RoleRevoked
+                | Self::SessionsEnded
+                | Self::SignedOut
+                | Self::TrustRevoked
+        )
+    }
+
     /// Returns whether `text` is the name or the category of the action.
     pub fn is_selected_by(self, text: &str) -> bool {
         text == self.name() || text == self.category()

@@ -120,6 +120,9 @@ impl AuditLog {
     /// Fails if the event is too large.
     pub fn stage(&self, tx: &mut Transaction<'_>, mut event: AuditEvent) -> Result<(), InternalError> {
         note_staged(&event);
+        if event.action.is_revocation() {
+            tx.allow_in_full_store();
+        }
         event.values.iter_mut().for_each(AuditValue::shorten);
         loop {
             let values = event.values.split_off(AuditValue::count_fitting(&event.values));

@@ -23,7 +23,6 @@ mod queue;
 pub mod report_link;
 mod report_ticket;
 mod role_alert;
-mod service_backlogs;
 pub(crate) mod tables;
 mod template;
 #[cfg(test)]

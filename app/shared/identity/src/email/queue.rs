@@ -30,7 +30,6 @@ use super::layout::Sender;
 use super::notification::{Digest, Notification, NotificationDraft};
 use super::outbox::DemoOutbox;
 use super::person::Person;
-use super::service_backlogs::ServiceBacklogs;
 use super::{report_link, tables, template};
 use crate::backend::Backend;
 use crate::i18n;
@@ -118,7 +117,6 @@ pub struct EmailQueue {
     recorded_at: Arc<Mutex<Option<Timestamp>>>,
     /// When this process last warned of a rate limit.
     warned_at: Arc<Mutex<Option<Timestamp>>>,
-    service_backlogs: Arc<Mutex<ServiceBacklogs>>,
     has_outage: Arc<AtomicBool>,
 }
 
@@ -130,7 +128,6 @@ impl EmailQueue {
             on_email_queued,
             recorded_at: Arc::default(),
             warned_at: Arc::default(),
-            service_backlogs: Arc::default(),
             has_outage: Arc::default(),
         }
     }
@@ -164,28 +161,9 @@ impl EmailQueue {
     ) -> Result<(), InternalError> {
         limits.count(tx);
 
-        let now = tx.now;
         let expires_at = email.expires_at;
-        let due = self.service_backlogs.lock().next_due_time(&request, now);
-        let email = Email { service_request: Some(Box::new(request.clone())), ..email };
-
-        // Add the code to the service's backlog only after the commit, so that a refused request does not push the
-        // service's next code further back in the queue.
-        let backlogs = Arc::clone(&self.service_backlogs);
-        tx.after_commit(async move { backlogs.lock().push(&request, now) });
-
-        self.stage_and_wake(tx, self.job(Lane::Service, &EmailJob::Email(email), due, expires_at)?);
-        Ok(())
-    }
-
-    /// Moves a service's email code behind that service's other waiting codes, so that its delivery is tried again
-    /// later. Returns the due time that the caller must give to the job.
-    pub fn requeue_for_service(&self, request: &ServiceRequest) -> Timestamp {
-        let now = self.backend.now();
-        let mut backlogs = self.service_backlogs.lock();
-        let due = backlogs.next_due_time(request, now);
-        backlogs.push(request, now);
-        due
+        let email = Email { service_request: Some(Box::new(request)), ..email };
+        self.stage_job(tx, Lane::Service, &EmailJob::Email(email), expires_at)
     }
 
     /// Records the result of an attempt to deliver a service's code. Does nothing if the service has since requested
@@ -285,16 +263,13 @@ impl EmailQueue {
         job: &EmailJob,
         expires_at: Timestamp,
     ) -> Result<(), InternalError> {
-        self.stage_and_wake(tx, self.job(lane, job, tx.now, expires_at)?);
-        Ok(())
-    }
-
-    fn stage_and_wake(&self, tx: &mut Transaction<'_>, job: NewJob) {
+        let job = self.job(lane, job, tx.now, expires_at)?;
         let lane = job.lane;
         tx.enqueue(job);
 
         let on_email_queued = Arc::clone(&self.on_email_queued);
         tx.after_commit(async move { on_email_queued(lane) });
+        Ok(())
     }
 
     fn job(&self, lane: Lane, job: &EmailJob, due: Timestamp, expires_at: Timestamp) -> Result<NewJob, InternalError> {
@@ -316,12 +291,7 @@ impl EmailQueue {
             EmailJob::Notification(notification) if job.lease_count == 1 => {
                 self.send_now_or_add_to_digest(notification).await
             }
-            EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => {
-                if let Some(request) = &email.service_request {
-                    self.service_backlogs.lock().record_taken(request);
-                }
-                Ok(Some(email))
-            }
+            EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => Ok(Some(email)),
             EmailJob::Digest { to, period_end } => {
                 let key = tables::digest(&self.backend.lookup, &to, period_end, job.id.lane == Lane::Held);
                 let digest = self.backend.get(&key).await?;

@@ -4,7 +4,7 @@
 
 use std::fmt::Display;
 
-use postern_core::engine::{KIB, RecordKey};
+use postern_core::engine::{EMAIL_CODE_PREFIX, KIB, RecordKey};
 use postern_core::factor::email_code::{PendingEmailCode, Purpose};
 use postern_core::model::{EmailAddress, HashedSessionId, Network, SessionHandle};
 use postern_core::port::Key;
@@ -24,7 +24,7 @@ pub(super) fn returning_browser_sessions(lookup: &LookupKey, account: u32, netwo
 /// The latest email code for `purpose`. `slot` is either a session's handle, or a hash that identifies one request of a
 /// service.
 pub fn email_code(slot: impl Display, purpose: Purpose) -> RecordKey<PendingEmailCode> {
-    RecordKey::new(slot, format_args!("mail-code/{}", purpose.name()), 2 * KIB)
+    RecordKey::new(slot, format_args!("{EMAIL_CODE_PREFIX}{}", purpose.name()), 2 * KIB)
 }
 
 /// The counter of attempts to enter the email code with the same `slot` and `purpose`.

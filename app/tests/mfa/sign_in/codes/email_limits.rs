@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_core::model::{ApiKeyId, Email, Refusal, SendLimit, ServiceRequest, SubjectId, Timestamp};
+use postern_core::model::{ApiKeyId, Refusal, SendLimit, ServiceRequest, SubjectId, Timestamp};
 use postern_core::port::{Lane, Store};
 use postern_identity::Settings;
 use postern_identity::email::ServiceLimits;
@@ -255,34 +255,18 @@ async fn guess_is_not_counted_if_no_email_code_was_requested() {
     assert_eq!(code_length(&app, "other@example.org").await, 6);
 }
 
-/// Also checks that the queue drops an email one day after it expires.
 #[tokio::test]
-async fn email_queue_takes_turns_between_api_keys() {
+async fn queue_keeps_the_code_of_a_service_for_a_day_after_it_expires() {
     let app = TestApp::open().await;
     app.visitor().await.request_code(ADA).await.done();
     let email = app.take_emails().await.remove(0);
-    let [busy, quiet] = [1, 2].map(|byte| ApiKeyId::from([byte; 16]));
-    let queue = &app.portal.emails;
-    let stage = |scope, email: &Email| {
-        let uuid = SubjectId::from(app.random_bytes());
-        let request = ServiceRequest { api_key: scope, scope, uuid, number: 1, request_id: None };
-        let mut tx = app.portal.backend.begin();
-        queue.stage_for_service(&mut tx, request, email.clone(), &ServiceLimits::default()).expect("a job");
-        tx
-    };
-    for _ in 0..20 {
-        stage(busy, &email).commit_once().await.expect("a store");
-        // Simulates a refused request, whose transaction is never committed.
-        drop(stage(quiet, &email));
-    }
-    let late = Email { to: "late@example.org".parse().expect("an address"), ..email.clone() };
-    stage(quiet, &late).commit_once().await.expect("a store");
+    let (scope, uuid) = (ApiKeyId::from([1; 16]), SubjectId::from(app.random_bytes()));
+    let request = ServiceRequest { api_key: scope, scope, uuid, number: 1, request_id: None };
+    let mut tx = app.portal.backend.begin();
+    app.portal.emails.stage_for_service(&mut tx, request, email.clone(), &ServiceLimits::default()).expect("a job");
+    tx.commit_once().await.expect("a store");
 
     let lease = async |now: Timestamp| app.store.lease(Lane::Service, now + HOUR, now).await.expect("a store");
-    lease(app.now()).await.expect("the first job");
-    let second = lease(app.now()).await.expect("the second job");
-
-    assert_eq!(queue.open_job(&second).await.expect("a readable job").expect("an email").to, late.to);
     assert!(lease(email.expires_at).await.is_some(), "the worker counts an expired code");
     assert_eq!(lease(email.expires_at + HOUR * 24).await, None);
 }

@@ -3,13 +3,21 @@
 
 use anyhow::Result;
 use postern_backup_files::BackupDirectory;
+use postern_core::engine::{InternalError, Loss};
 use postern_identity::audit::AuditDifference;
+use postern_platform::SystemEntropy;
 
 use crate::output::change_line;
 use crate::portal::CommandServices;
 use crate::reply::{Failure, Output, Reply};
 
-pub async fn abandon_other_histories(services: &CommandServices) -> Reply {
+pub async fn accept(services: &CommandServices) -> Result<Reply, InternalError> {
+    Loss::accept(services.maintenance.store(), &SystemEntropy, services.backend.now()).await?;
+    services.backup.store.check_loss().await?;
+    Ok(abandon_other_histories(services).await)
+}
+
+async fn abandon_other_histories(services: &CommandServices) -> Reply {
     let mut lines = vec![
         "Postern continues with the store as it is. If you revoked anybody's access in the lost changes, revoke \
          it again."
@@ -24,11 +32,9 @@ pub async fn abandon_other_histories(services: &CommandServices) -> Reply {
 
         match directory.abandon_other_histories().await {
             Ok(None) => {}
-            Ok(Some(target)) => lines.push(format!(
-                "The backup and journal files of other histories are now in {}. If you have copies in a bucket or \
-                 elsewhere, move those aside too.",
-                target.display()
-            )),
+            Ok(Some(target)) => {
+                lines.push(format!("The backup and journal files of other histories are now in {}.", target.display()));
+            }
             Err(error) => {
                 return Reply::Failed(Failure(format!("cannot move files in {}: {error}", directory.path.display())));
             }
@@ -44,7 +50,7 @@ pub async fn abandon_other_histories(services: &CommandServices) -> Reply {
 }
 
 async fn list_lost_changes(services: &CommandServices, directory: &BackupDirectory) -> Result<Vec<String>> {
-    let (changes, problems) = directory.read_other_histories(services.backup_bucket.as_ref()).await?;
+    let (changes, problems) = directory.read_other_histories().await?;
     let changes = changes.finish(services.maintenance.store(), services.backend.now()).await?;
 
     let heading = match changes.events().len() {

@@ -14,12 +14,12 @@ use std::time::Duration;
 use data_encoding::BASE64;
 use postern_admin::Admin;
 use postern_admin::status_api::Process;
-use postern_backup::Facts;
 use postern_backup_files::Export;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_identity::audit::Action;
 use postern_identity::long_job::{self, JobProgress, LongJob};
+use postern_maintenance::Facts;
 use postern_mfa_api::{AdminRotation, ApiCredentials, ImportOptions, MfaApi};
 use postern_store::Reads;
 use postern_tasks::upkeep;
@@ -108,7 +108,7 @@ async fn dispatch(
         Request::Import { options: ImportOptions { is_dry_run: false, .. }, .. }
             | Request::Export { .. }
             | Request::RotateKeys { .. }
-            | Request::AcceptLoss { .. }
+            | Request::AcceptLoss
             | Request::AcceptClock { .. }
     ) {
         admin.record(Action::CommandRun, &request.name()).await?;
@@ -167,12 +167,7 @@ async fn dispatch(
             {}
             Output::new(&export.contents.values, usize::to_string)
         }
-        Request::AcceptLoss { is_recorded } => {
-            if !is_recorded {
-                maintenance.accept_loss().await.map_err(InternalError::from)?;
-            }
-            return Ok(Box::pin(loss::abandon_other_histories(services)).await);
-        }
+        Request::AcceptLoss => return Ok(Box::pin(loss::accept(services)).await?),
         Request::AcceptClock { .. } => Output::new(&maintenance.accept_clock().await?, |now| {
             format!("Postern now deletes old data by the clock, which shows {now}.\n")
         }),

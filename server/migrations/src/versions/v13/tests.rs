@@ -126,7 +126,7 @@ fn held_email_is_dropped_and_follow_up_is_rewritten() {
     with_empty_data(|data| {
         let job = |key: &Key, json| {
             let value = data.seal(key, &value(json)).expect("bytes");
-            Job { lane: postern_core::port::Lane::Notification, value, expires_at: data.now() }
+            Job { lane: postern_core::port::Lane::Notification, value, expires_at: data.now(), due: None }
         };
         let key = Key::new("jobs", "follow-up");
         let mut held = job(&Key::new("emails", "email"), json!({ "Held": { "Email": {} } }));

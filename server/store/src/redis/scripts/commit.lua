@@ -1,9 +1,7 @@
--- Implements `Store::commit`. Returns 0 on a conflict, and -1 if another transaction has reserved one of the records.
--- On success, returns the commit's number if the commit is counted (see `rollback.rs`), and otherwise 1.
+-- Implements `Store::commit`. Returns 0 on a conflict, -1 if another transaction has reserved one of the records, and
+-- otherwise 1.
 --
--- ARGV starts with the current time, the earliest time (see `TimeBounds`) and the caller's bookmark. The bookmark is ''
--- if the commit is not counted. Otherwise the other arguments of `checked_count` come next in ARGV, and then the
--- revision if the commit is an access change, or ''. The commit counter comes after the keys of the lists in KEYS.
+-- ARGV starts with the current time, the earliest time (see `TimeBounds`), and 1 if a full Redis must take the commit.
 --
 -- Six lists follow. Each begins with its length in ARGV, and each of its items takes these values from KEYS and ARGV:
 --   records: the key; the condition; 'check', 'put' or 'delete'. For a put, the record and its TTL or ''. Except for
@@ -46,10 +44,7 @@ end
 -- Redis does not roll a script back, so whatever can fail is checked before the first write.
 local now = tonumber(next_arg())
 local earliest = tonumber(next_arg())
-local bookmark = next_arg()
-local counter = bookmark ~= '' and KEYS[#KEYS]
-local number = counter and checked_count(counter, bookmark, tonumber(next_arg()), next_arg()) + 1
-local access_revision = counter and next_arg()
+local may_exceed_memory = next_arg() == '1'
 local records = {}
 for i = 1, tonumber(next_arg()) do
   local key = next_key()
@@ -110,6 +105,11 @@ local function add_to_index(record)
   end
 end
 
+-- Redis checks `maxmemory` only at a script's first write, and always allows a deletion. This one deletes nothing.
+if may_exceed_memory and is_journaled then
+  redis.pcall('HDEL', journal.hash, '')
+end
+
 -- Write the jobs first. Their keys are not in KEYS, so Redis can refuse them while the hash slot is being migrated, and
 -- that must happen before anything else has changed.
 for _, job in ipairs(jobs) do
@@ -134,8 +134,7 @@ for _ = 1, tonumber(next_arg()) do
   append_journaled(next_key(), next_arg(), next_arg(), next_arg(), earliest)
 end
 
--- Make the deletions last. Redis checks `maxmemory` only at a script's first write and always allows a deletion, so an
--- early deletion would let the other writes exceed the limit.
+-- Make the deletions last, because an early one would let any commit exceed `maxmemory`.
 if quota then
   redis.call('SET', quota.key, struct.pack('>I4i8i8', quota.used + 1, 0, quota.expires_at), 'PX', quota.ttl)
 end
@@ -153,9 +152,4 @@ end
 for _ = 1, tonumber(next_arg()) do
   redis.call('DEL', next_key())
 end
-write_journal()
-
-if counter then
-  count_commit(counter, bookmark, number, access_revision)
-end
-return number or 1
+return write_journal(1)

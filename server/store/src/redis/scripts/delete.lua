@@ -1,10 +1,6 @@
--- Deletes a record if it meets a condition. Returns 0 if it does not, and otherwise what `commit.lua` returns.
+-- Deletes a record if it meets a condition. Returns 0 if it does not, and otherwise 1.
 --
--- KEYS: the record; its index, if any; the commit counter, if the deletion is counted.
--- ARGV: now; the condition; the record's position in the index, or ''. If the deletion is counted, the arguments of
---   `checked_count` and a revision follow.
-local bookmark = ARGV[4]
-local counter = bookmark and table.remove(KEYS)
+-- KEYS: the record; its index, if any. ARGV: now; the condition; the record's position in the index, or ''.
 local current = revision_of(KEYS[1], tonumber(ARGV[1]))
 local is_deleted = current and is_met(ARGV[2], current)
 -- Update the index first, so that a damaged index fails the script before it has changed anything.
@@ -16,10 +12,4 @@ if not is_deleted then
 end
 note_record(KEYS[1], false, false)
 redis.call('DEL', KEYS[1])
-write_journal()
-if not counter then
-  return 1
-end
-local number = checked_count(counter, bookmark, tonumber(ARGV[5]), ARGV[6]) + 1
-count_commit(counter, bookmark, number, ARGV[7])
-return number
+return write_journal(1)

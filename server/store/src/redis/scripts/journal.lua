@@ -6,6 +6,8 @@
 local journal = {server = table.remove(ARGV)}
 local is_journaled = journal.server ~= ''
 if is_journaled then
+  -- The class of the commit or ''; the count of commits that the caller has last seen.
+  journal.class, journal.seen = table.remove(ARGV), tonumber(table.remove(ARGV))
   journal.time, journal.unbacked = table.remove(ARGV), table.remove(ARGV)
   -- The entry of a new checkpoint; the last index that their log keeps, or '' if this script must not log one.
   journal.checkpoint, journal.last_checkpoint = table.remove(ARGV), table.remove(ARGV)
@@ -32,15 +34,17 @@ local function begin_journal()
   if journal.changes then
     return
   end
-  local lineage, count, bytes, max_bytes, followed, snapshot, is_known = unpack(
-    read_journal_state(journal.hash, 'bytes', 'max-bytes', 'followed-until', 'snapshot-until', journal.server))
+  local lineage, count, bytes, max_bytes, followed, snapshot, is_known, last_access = unpack(read_journal_state(
+    journal.hash, 'bytes', 'max-bytes', 'followed-until', 'snapshot-until', journal.server, 'last-access'))
   journal.changes = {}
   journal.now = tonumber(redis.call('TIME')[1])
   journal.lineage = lineage or string.sub(journal.checkpoint, 9, 11)
   journal.count, journal.bytes, journal.max_bytes = tonumber(count) or 0, tonumber(bytes) or 0, tonumber(max_bytes)
   journal.has_snapshot = (tonumber(snapshot) or 0) > journal.now
   journal.is_kept = journal.has_snapshot or (tonumber(followed) or 0) > journal.now
-  journal.is_server_known = is_known
+  -- A machine that is resumed from a snapshot is the same server, with fewer commits.
+  journal.is_server_known = is_known and journal.count >= journal.seen
+  journal.last_access = last_access or journal.count
 end
 
 local function add_change(kind, key, value)
@@ -116,15 +120,21 @@ local function keep_commit()
   end
 end
 
--- Numbers the commit. This comes after the script's other writes, so a full Redis never refuses it.
-local function write_journal()
+-- Numbers the commit. This comes after the script's other writes, so a full Redis never refuses it. Returns `reply`,
+-- which for a commit with a class is followed by its number and by the newest checkpoint.
+local function write_journal(reply)
+  local has_class = is_journaled and journal.class ~= ''
+  if has_class then
+    add_change('c', '', journal.class)
+  end
   if not journal.changes then
-    return
+    return reply
   end
   -- After a restart or a failover, Redis may reuse the numbers of commits that it has lost. A checkpoint tells the new
-  -- commits from those. A store without any checkpoint has no backup or journal that they could be confused with.
+  -- commits from those. The bookkeeping of a store without any checkpoint has nothing to be confused with.
   if not journal.is_server_known then
-    if not journal.has_checkpoint and journal.last_checkpoint ~= '' and redis.call('EXISTS', journal.checkpoints) == 1 then
+    local may_log = not journal.has_checkpoint and journal.last_checkpoint ~= ''
+    if may_log and (has_class or redis.call('EXISTS', journal.checkpoints) == 1) then
       append_journaled(journal.checkpoints, journal.checkpoint, journal.last_checkpoint, '', 0)
     end
     if journal.has_checkpoint then
@@ -137,6 +147,12 @@ local function write_journal()
   else
     redis.call('DEL', journal.list)
   end
-  redis.call('HSET', journal.hash, 'lineage', journal.lineage, 'count', journal.count + 1, 'bytes', journal.bytes)
+  local count = journal.count + 1
+  redis.call('HSET', journal.hash, 'lineage', journal.lineage, 'count', count, 'bytes', journal.bytes,
+    'last-access', journal.last_access)
+  if not has_class then
+    return reply
+  end
+  redis.call('HSET', journal.hash, 'last-' .. journal.class, count)
+  return {reply, commit_number(journal.lineage, count), newest_checkpoint(journal.checkpoints)}
 end
-

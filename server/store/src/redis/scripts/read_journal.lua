@@ -27,10 +27,9 @@ end
 local wanted = count - (string.sub(after, 1, 3) == lineage and struct.unpack('>I5', after, 4) or 0)
 local unread = math.max(0, math.min(wanted, tonumber(redis.pcall('LLEN', list)) or 0))
 local limit = math.min(unread, tonumber(ARGV[6]))
-local checkpoint = redis.pcall('LINDEX', checkpoints, 0)
 return {
   commit_number(lineage, count - unread),
   commit_number(lineage, count),
-  type(checkpoint) == 'string' and checkpoint,
+  newest_checkpoint(checkpoints),
   limit > 0 and redis.call('LRANGE', list, unread - limit, unread - 1) or {},
 }

@@ -28,5 +28,4 @@ end
 if was_backed_up then
   note_log(KEYS[1])
 end
-write_journal()
-return 1
+return write_journal(1)

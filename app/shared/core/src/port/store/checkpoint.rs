@@ -22,8 +22,8 @@ pub fn checkpoints_key() -> Key {
 pub struct Checkpoint {
     /// The random id.
     pub id: u128,
-    /// The number of the last commit before the checkpoint, if the store had numbered any. Redis fills this in
-    /// itself, because another process may commit at any moment.
+    /// The number of the last commit before the checkpoint, if the store had numbered any. The store fills this
+    /// in when the checkpoint is appended, because another request may commit at any moment.
     pub position: Option<u64>,
     /// Why the checkpoint was logged.
     pub cause: Cause,

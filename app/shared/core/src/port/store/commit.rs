@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use super::class::{Class, Classifier};
 use super::counter::{Quota, Window};
 use super::durability::Durability;
 use super::error::{Result, StoreError};
@@ -132,6 +133,8 @@ pub struct Commit {
     pub jobs: Vec<NewJob>,
     /// Whether the commit waits for the disk.
     pub durability: Durability,
+    /// Whether even a full Redis takes the commit. This is for revocations, which nobody can repeat at will.
+    pub may_exceed_memory: bool,
     /// The caller's own [reservation](super::Store::reserve), if it holds one. The commit does not wait for this
     /// reservation to end.
     pub reservation: Option<ReservationId>,
@@ -141,6 +144,16 @@ impl Commit {
     /// Returns a [deferred](Durability::Deferred) commit of one record.
     pub fn deferred(change: impl Into<RecordChange>) -> Self {
         Self { records: vec![change.into()], durability: Durability::Deferred, ..Self::default() }
+    }
+
+    /// Returns the highest class of the commit's changes. A deferred commit may be lost, so it is bookkeeping.
+    pub fn class(&self, classify: Classifier) -> Option<Class> {
+        let classes = self.records.iter().filter_map(|change| match change.operation {
+            Operation::Check => None,
+            Operation::Put { .. } => classify(&change.key, false),
+            Operation::Delete => classify(&change.key, true),
+        });
+        classes.max().filter(|_| self.durability == Durability::Immediate)
     }
 
     /// Checks the restrictions that Redis places on a commit. Every store enforces them, so that a mistake is noticed

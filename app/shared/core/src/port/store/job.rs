@@ -10,6 +10,9 @@ use crate::model::Timestamp;
 /// that is due even later must have been dated by a wrong clock, so it is treated as due now.
 pub const MAX_POSTPONEMENT: Duration = Duration::from_hours(2);
 
+/// The most jobs in a page of [`Store::jobs`](super::Store::jobs).
+pub const JOBS_PER_PAGE: usize = 500;
+
 /// A part of the job queue. Workers lease from each lane separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, EnumIter)]
 pub enum Lane {

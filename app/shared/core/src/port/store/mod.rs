@@ -16,6 +16,7 @@
 //! Records with an [ordered key](Key::ordered) can also be read in the order of their positions, with [`Store::range`].
 
 mod checkpoint;
+mod class;
 mod commit;
 mod counter;
 mod durability;
@@ -34,13 +35,14 @@ use crate::rules::settling::SettledTime;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
 pub use checkpoint::{Cause, Checkpoint, MAX_CHECKPOINTS, checkpoints_key};
+pub use class::{Class, Classifier, LastCommits};
 pub use commit::{
     Commit, Expect, LoadedRecord, LogEntry, MAX_COMMIT_SIZE, Operation, RecordChange, Revision, Write, WriteOutcome,
 };
 pub use counter::{Count, Quota, Tally, Window};
 pub use durability::Durability;
 pub use error::{Result, StoreError};
-pub use job::{JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
+pub use job::{JOBS_PER_PAGE, JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
 pub use key::Key;
 pub use key::{IndexRange, Order, PORTAL_SLOT};
 pub use scan::{Content, Scan, Scope, StoredValue, is_long_lived};
@@ -172,6 +174,13 @@ pub trait Store: Send + Sync + 'static {
 
     /// Sets when a job is due, which extends or ends the lease of a leased job. Does nothing if the job does not exist.
     async fn postpone(&self, job: JobId, due: Timestamp) -> Result<()>;
+
+    /// Returns the jobs of a lane in the order in which they are due, without leasing them. Pages count from 0, and may
+    /// have expired jobs or none. Returns `None` after the last page. Nobody may change the queue meanwhile.
+    async fn jobs(&self, lane: Lane, page: usize) -> Result<Option<Vec<(JobId, NewJob)>>>;
+
+    /// Returns the number of the last commit, and of the last one of each class.
+    async fn last_commits(&self) -> Result<LastCommits>;
 
     /// Starts an unordered scan of the unexpired values in `scope`.
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>>;

@@ -27,7 +27,7 @@ pub fn is_long_lived(key: &Key, expires_at: Option<Timestamp>, time: impl Into<T
 /// Selects which values a scan returns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// The records with this name, in every slot.
+    /// The records with this name, in every slot. A name that ends in `/` stands for all names that begin with it.
     Named(String),
     /// Everything except rate limit windows and queued jobs.
     Everything,
@@ -40,6 +40,7 @@ impl Scope {
     /// Returns whether the scope includes the record at `key`.
     pub fn includes(&self, key: &Key) -> bool {
         match self {
+            Self::Named(name) if name.ends_with('/') => key.name().starts_with(name),
             Self::Named(name) => key.name() == name,
             Self::Everything | Self::Snapshot => true,
         }

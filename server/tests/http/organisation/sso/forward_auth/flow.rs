@@ -204,7 +204,7 @@ async fn address_set_by_an_admin_needs_an_email_code_for_applications_and_api_ke
     let address = "https://wiki.example.org/";
     let mut key = Authenticator::new(1);
     add_key(&mut signed_in(&app, ADA).await, &mut key).await;
-    let (services, _) = postern::app::open_for_command(&app.config()).await.expect("a portal");
+    let (services, _) = postern::open::open_for_command(&app.config()).await.expect("a portal");
     services.admin.accounts().set_address(&ADA, &GRACE.parse().expect("an address")).await.expect("the address is set");
     let mut browser = app.browser();
     let options = browser.api_post("/passkeys/authentication", json!({})).await.expect(200);
