@@ -98,9 +98,15 @@ impl ClientEmailCode {
 /// longer valid, or would have less than 2 minutes left, Postern sends a new code instead.
 ///
 /// If you repeat the request within 30 seconds of the last email, you get the same response, but Postern sends nothing.
+/// Every email that is sent counts towards the rate limits, even if it repeats a code.
 ///
 /// To send the email yourself, pass `"deliver": false` and no `uuid`. The response then has the `code`. Postern shows
-/// each code only once, so ask for a new code when the user wants another email.
+/// each code only once, so ask for a new code when the user wants another email. Such a code has no delivery status,
+/// and a request to email it gets status 409. It counts towards your API key's limits, but not towards the hourly limit
+/// that all keys share, and you can get it while the mail server is down.
+///
+/// Entering a returned code does not reset the address's count of wrong guesses, because a thief with your API secret
+/// could then reset that count at will. A user who often mistypes therefore gets codes of 8 digits.
 #[utoipa::path(
     post,
     path = "/email-code",

@@ -320,9 +320,14 @@ fn relying_party(name: &str, id: (&str, &str), origin: (&str, &str)) -> ApiResul
 #[schema(example = "shop.example")]
 struct RpId(String);
 
-/// The origin of the page that calls WebAuthn: `https://host[:port]`. `localhost` and its subdomains may use `http`. A
-/// browser extension's origin is accepted too. For an Android app, send `android:apk-key-hash:` followed by the hash of
-/// its certificate.
+/// The origin of the page that calls WebAuthn: `https://host[:port]`. It must equal the origin that the browser signs,
+/// so take it from a fixed list, and never from the incoming request. It may be a related origin outside the domain of
+/// the RP ID, and `localhost` and its subdomains may use `http`. Browsers allow no passkeys on an IP address, and
+/// Postern refuses a response that was made in a cross-origin frame.
+///
+/// For an iOS app, send `https://` followed by the RP ID. For an Android app, send `android:apk-key-hash:` followed by
+/// the SHA-256 hash of its signing certificate, in unpadded base64url. For a browser extension, send
+/// `chrome-extension://ID` or `moz-extension://ID`.
 #[derive(Deserialize, ToSchema)]
 #[schema(example = "https://login.shop.example")]
 struct RpOrigin(String);

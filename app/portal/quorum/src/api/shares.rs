@@ -57,7 +57,9 @@ struct DealShares {
     note: Option<String>,
 }
 
-/// A public key to encrypt a share to: an `age` key (`age1…`) or an SSH key (`ssh-ed25519 …`, `ssh-rsa …`).
+/// A public key to encrypt a share to: an `age` key (`age1…`) or an SSH key (`ssh-ed25519 …`, `ssh-rsa …`). Each share
+/// needs a different key. If an `age` key is kept in hardware (`age1tag1…`), its custodian needs an `age` plugin that
+/// supports the stanza type `p256tagv2`.
 #[derive(ToSchema)]
 #[schema(value_type = String, format = "age-recipient", example = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h")]
 #[expect(dead_code, reason = "schema only")]
