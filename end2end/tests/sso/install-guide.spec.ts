@@ -121,7 +121,7 @@ async function installBehind(proxy: ReverseProxy, machine: Machine, mail: MailSe
 
 /** Runs the commands of the installation guide, and returns the set-up link. */
 async function installWith(machine: Machine, origin: string, answers: string[]): Promise<string> {
-  const steps = commands(INSTALL, "Steps");
+  const steps = commands(INSTALL, "Install the package");
   expect(steps.length, steps.join("\n")).toBeLessThanOrEqual(4);
   let output = "";
   for (const command of steps) output = await machine.run(command, command.endsWith(" init") ? answers : []);

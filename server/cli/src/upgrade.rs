@@ -31,8 +31,8 @@ pub(crate) fn backup_dir(config: &Config) -> PathBuf {
     config.safety_copy_dir().join(BEFORE_UPGRADE)
 }
 
-const ADVICE: &str =
-    "This version rejects some things that earlier versions allowed: read \"Upgrading\" in CHANGELOG.md.";
+const ADVICE: &str = "This version rejects some things that earlier versions allowed: read the table in \
+    docs/operate/upgrade.md#steps-for-your-version";
 
 const NOT_UPLOADED: &str = "the store was not upgraded, because its backup cannot be uploaded to backup.bucket; add \
     --no-upload to keep the backup on this machine only";

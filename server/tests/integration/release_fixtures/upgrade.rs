@@ -143,7 +143,7 @@ async fn restore_merges_with_a_store_only_after_its_upgrade() {
     let restore = ["restore", "--replace", BACKUP_FILE];
     assert_refused_unchanged(&portal, &restore, NEEDS_UPGRADE).await;
 
-    assert!(portal.run(&["upgrade"]).contains("CHANGELOG.md"));
+    assert!(portal.run(&["upgrade"]).contains("docs/operate/upgrade.md#steps-for-your-version"));
 
     let accounts = list(&portal.run_json(&["accounts", "list"])).len();
     let report = portal.run(&restore);
