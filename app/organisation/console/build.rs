@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
-const FOLDERS: [&str; 7] = ["explore", "operate", "administer", "recipes", "security", "emergencies", "reference"];
+const FOLDERS: [&str; 8] = ["start", "use", "operate", "administer", "recipes", "security", "reference", "develop"];
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut names = vec!["README".to_owned(), "SUMMARY".to_owned()];

@@ -4,7 +4,7 @@ use std::fs;
 
 use super::links::root;
 
-const GUIDES: [&str; 2] = ["CONTRIBUTING.md", "docs/explore/architecture.md"];
+const GUIDES: [&str; 2] = ["CONTRIBUTING.md", "docs/develop/architecture.md"];
 
 /// Returns the lines of `text` without their indentation, which differs between a guide and the source.
 fn unindented_lines(text: &str) -> Vec<&str> {

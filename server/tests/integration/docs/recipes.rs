@@ -29,81 +29,43 @@ fn read_recipes() -> Vec<Recipe> {
 }
 
 fn guide(recipe: &Recipe) -> String {
-    let Recipe { id, name, version, example_url, .. } = recipe;
+    let Recipe { id, name, example_url, .. } = recipe;
     let choice = RecipeChoice::new(id.clone(), example_url.clone());
     let settings = ApplicationFields { recipe: Some(choice), ..ApplicationFields::default() };
     let setup = recipe.setup(&settings, "Postern", CLIENT).unwrap_or_else(|| panic!("{id}: unknown placeholder"));
-    let version = version.as_ref().map_or_default(|it| format!(" This recipe was written for {it}."));
-    let status = if recipe.tested {
-        "An automated test checks the recipe against the real application"
-    } else {
-        "The recipe has not been tested with the real application"
-    };
     let steps = std::iter::once(registration(recipe)).chain(setup.steps.iter().map(step));
     let steps: Vec<String> = (1..).zip(steps).map(|(number, text)| list_item(number, &text)).collect();
-    let sources: Vec<String> = recipe.sources.iter().map(|source| format!("- <{source}>")).collect();
+    let sources: Vec<String> = recipe.sources.iter().map(|source| format!("<{source}>")).collect();
 
     format!(
         "# Connect {name}
 
 <!-- Generated from app/organisation/management/recipes/{id}.toml. -->
 
-Let people sign in to {name} with Postern.{version}
-{status}.
-
-## Before you start
-
-You need the administrator [role](../administer/roles.md) in Postern. The names and addresses below are examples, so replace them
-with your own, including the names of [groups](../administer/manage-people.md).
-
 **Warning:** {warning}
-
-## Steps
 
 {steps}
 
-## Check
-
-Sign in to {name} through Postern. If that fails, open the application's page in the admin console, which
-[lists the sign-ins that Postern refused, and why](../administer/troubleshoot-an-application.md).
-
-## Sources
-
-{sources}
+Sources: {sources}
 ",
         warning = setup.warning,
         steps = steps.join("\n\n"),
-        sources = sources.join("\n"),
+        sources = sources.join(",\n"),
     )
 }
 
-fn registration(Recipe { id, name, example_url, url_hint, roles, client, .. }: &Recipe) -> String {
+fn registration(Recipe { id, name, example_url, url_hint, roles, .. }: &Recipe) -> String {
     let quoted = if name.contains(' ') { format!("'{name}'") } else { name.clone() };
     let url = example_url.as_ref().map_or_default(|url| format!(" --url {url}"));
     let role = roles.admin.as_ref().map_or_default(|_| " --admin ada");
-
-    let mut notes = vec!["This command gives the members of the group `staff` access.".to_owned()];
-    notes.extend(roles.admin.as_ref().map(|_| {
-        format!("It also makes `ada` an administrator of {name}, by adding her to a new group, `{id}-admins`.")
-    }));
-    notes.extend(url_hint.as_ref().map(|hint| format!("What to give as `--url`: {}", hint.get())));
-    notes.push(
-        "Postern then shows the remaining steps, with your own addresses, portal name and client ID filled in."
-            .to_owned(),
-    );
-    if client.public != Some(true) {
-        notes.push("Copy the client secret at that point, because Postern shows it only once.".to_owned());
-    }
+    let hint = url_hint.as_ref().map_or_default(|hint| format!(" What to give as `--url`: {}", hint.get()));
 
     format!(
-        "**Add the application.** In the admin console, select **Add application**, and then **{name}**. Or run:
+        "**[Add the application](README.md#follow-a-recipe).**{hint}
 
 ```sh
 sudo postern-admin apps add {quoted} --recipe {id}{url} --group staff{role}
-```
-
-{}",
-        notes.join("\n")
+```"
     )
 }
 
@@ -115,12 +77,6 @@ fn step(step: &RecipeStep) -> String {
     if !step.fields.is_empty() {
         let rows: Vec<String> = step.fields.iter().map(|(label, value)| format!("| {label} | `{value}` |")).collect();
         paragraphs.push(format!("| Field | Value |\n|---|---|\n{}", rows.join("\n")));
-    }
-    if step.asks_for_secret() {
-        paragraphs.push("Paste the client secret when the command asks for it.".to_owned());
-    }
-    if step.has_secret() {
-        paragraphs.push(format!("Replace `{SECRET_PLACEHOLDER}` with the client secret."));
     }
     paragraphs.join("\n\n")
 }
@@ -141,22 +97,32 @@ fn index(recipes: &[Recipe]) -> String {
 
 <!-- Generated from app/organisation/management/recipes. -->
 
-A recipe connects a well-known application, such as Grafana or Nextcloud, to Postern, so that people sign in to it with their Postern
-account. The recipe registers the application for OpenID Connect, and gives you settings that are ready to paste into it.
+A recipe registers a well-known application for OpenID Connect, and gives you the settings to paste into that application.
 
-If a recipe is marked as tested, an automated test runs it against the real application. (The tests imitate kubelogin and the web
-interfaces of Argo CD and HashiCorp Vault.) The other recipes are based on the application's documentation or source code. For those,
-a test only sends Postern the requests that the application is expected to send.
+## Follow a recipe
 
-**Most applications keep their own password sign-in, with which people can bypass Postern.** Turn that sign-in off in the
-application once the recipe works.
+You need the administrator [role](../administer/roles.md). Replace the example names and addresses with your own.
+
+1. Run the recipe's `apps add` command, or select **Add application** in the admin console. `--group staff` gives that
+   [group](../administer/people.md) access. `--admin ada` makes Ada an administrator of the application, by adding her
+   to a new group such as `grafana-admins`.
+2. Postern shows the remaining steps with your own values filled in. Copy the client secret, if there is one, because it
+   is shown only once. Paste it in place of `{SECRET_PLACEHOLDER}`, or when a command asks for it.
+3. Sign in to the application. If that fails, its page in the console says
+   [which sign-ins Postern refused, and why](../administer/applications.md).
+4. Once that works, **turn off the application's own password sign-in**, with which people could bypass Postern.
+
+## Applications
+
+A tested recipe runs against the real application, although the tests imitate kubelogin and the web interfaces of Argo CD and
+HashiCorp Vault. The others are based on the application's documentation or source code.
 
 | Application | Used for | Written for | Tested |
 |---|---|---|---|
 {}
 
-If your application is not listed, [add it by hand](../administer/openid-connect.md), or [write a recipe](../explore/write-a-recipe.md).
-A few applications [do not work with Postern](../administer/openid-connect.md#unsupported-applications).
+If your application is not listed, [add it by hand](../administer/openid-connect.md), or [write a recipe](../../CONTRIBUTING.md).
+The guide to OpenID Connect also names the few applications that do not work with Postern.
 ",
         recipes.iter().map(row).collect::<Vec<_>>().join("\n")
     )
