@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Draws the rates on Redis from the tables that `make bench` prints, as an SVG bar chart.
 
-    server/benches/chart.py < docs/reference/performance.md > docs/images/performance.svg
+    server/benches/chart.py < docs/operate/capacity.md > docs/images/performance.svg
 """
 
 import sys

@@ -2,7 +2,7 @@
 //! these checks.
 //!
 //! The running server performs the [monitored](Check::is_monitored) checks, in `postern-checks`. Only `doctor` performs
-//! the others.
+//! the others. `docs/operate/monitor.md` describes the monitored checks.
 
 use std::cmp::Reverse;
 
@@ -15,6 +15,7 @@ use strum::{Display, VariantArray};
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
 pub enum Check {
+    /// A portal answers on `operator.sock`, and reports the results of its checks.
     Portal,
     Store,
     DataLoss,
@@ -23,6 +24,7 @@ pub enum Check {
     Mail,
     Certificate,
     Passkeys,
+    /// The LDAP directory can be read, `ldap.url` is set if accounts are linked, and login names are unique.
     Directory,
     #[serde(rename = "directory runs")]
     #[strum(serialize = "directory runs")]
@@ -33,10 +35,15 @@ pub enum Check {
     #[serde(rename = "audit log")]
     #[strum(serialize = "audit log")]
     AuditLog,
+    /// With `--from-proxy`, a request to the public origin arrives with its `Host` header and the client's address.
     Proxy,
+    /// Redis is fast, has the right time, and is configured like the example in `deploy/redis`.
     Redis,
+    /// Other machines can reach the portal's address.
     PublicOrigin,
+    /// There is only one master key, and it is not stored next to the data that it protects.
     MasterKey,
+    /// People without an account or an invitation cannot create anything, such as an account or a vault.
     Strangers,
     #[serde(rename = "require_second_factor")]
     #[strum(serialize = "require_second_factor")]
@@ -44,13 +51,17 @@ pub enum Check {
     #[serde(rename = "level 3")]
     #[strum(serialize = "level 3")]
     Level3,
+    /// The connection to the directory has to be encrypted.
     #[serde(rename = "ldap.allow_plaintext")]
     #[strum(serialize = "ldap.allow_plaintext")]
     PlaintextLdap,
+    /// No hosts share a gate cookie, with which each of them could open the others as its visitors.
     #[serde(rename = "gate.cookie_domains")]
     #[strum(serialize = "gate.cookie_domains")]
     SharedGateCookie,
+    /// Other users of the machine cannot access secret files, or write to `data_dir`.
     Files,
+    /// This release is less than 180 days old.
     Version,
 }
 

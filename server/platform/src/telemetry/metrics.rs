@@ -28,18 +28,25 @@ macro_rules! declare_metrics {
 
 declare_metrics! {
     describe_counter {
-        REQUESTS = "postern_http_requests_total", "HTTP requests, by method, route template and status";
-        UNKNOWN_CLIENTS = "postern_unknown_clients_total", "Requests from a trusted proxy without a client address";
-        CONNECTIONS_CLOSED = "postern_connections_closed_total", "Connections closed or rejected by the server";
-        EMAILS = "postern_emails_total", "Email delivery attempts, by result";
+        REQUESTS = "postern_http_requests_total", "HTTP requests, by method, route template (or none) and status";
+        UNKNOWN_CLIENTS = "postern_unknown_clients_total",
+            "Requests from a trusted proxy whose client address was missing or unreadable, by reason";
+        CONNECTIONS_CLOSED = "postern_connections_closed_total",
+            "Connections closed by the server, by reason: a timeout, evicted (to make room), rejected (too many are \
+             open), malformed (invalid HTTP or oversized headers) or a failed TLS handshake";
+        EMAILS = "postern_emails_total",
+            "Email delivery attempts, by result: delivered, deferred (will be retried), rejected, expired or corrupt";
         DROPPED_LOG_LINES = "postern_log_lines_dropped_total", "Log lines dropped because the output was blocked";
-        STORE_ERRORS = "postern_store_errors_total", "Failed store operations";
+        STORE_ERRORS = "postern_store_errors_total", "Failed store operations, by operation";
         CORRUPT_VALUES = "postern_store_corrupt_values_total", "Unreadable values that were quarantined, by kind";
-        JOBS_REJECTED = "postern_worker_jobs_rejected_total", "CPU-intensive jobs rejected by the worker pool";
+        JOBS_REJECTED = "postern_worker_jobs_rejected_total",
+            "Requests whose CPU-intensive work was rejected, by reason: `quota_exceeded` (status 429) or \
+             `queue_full` (status 503)";
     }
     describe_histogram {
         REQUEST_DURATION = "postern_http_request_duration_seconds", "Time until the response headers, by route";
-        STORE_DURATION = "postern_store_duration_seconds", "Duration of store operations";
+        STORE_DURATION = "postern_store_duration_seconds",
+            "Duration of store operations, by operation (commit for changes to accounts)";
     }
     describe_gauge {
         CONNECTIONS = "postern_connections", "Open connections";
@@ -51,8 +58,10 @@ declare_metrics! {
         STORE_EMPTIED = "postern_store_emptied_timestamp_seconds", "Unix time at which the store was found empty";
         CERTIFICATE_EXPIRY = "postern_certificate_expiry_timestamp_seconds", "Unix time of the certificate's expiry";
         DIRECTORY_HELD = "postern_directory_held", "1 while a directory run waits for an administrator, otherwise 0";
-        DIRECTORY_FAILURES = "postern_directory_consecutive_failures", "Directory runs in a row that have failed";
-        DIRECTORY_LAST_SUCCESS = "postern_directory_last_success_timestamp_seconds", "Unix time of the last good run";
+        DIRECTORY_FAILURES = "postern_directory_consecutive_failures",
+            "Directory runs in a row that failed or were interrupted, not counting tests and previews";
+        DIRECTORY_LAST_SUCCESS = "postern_directory_last_success_timestamp_seconds",
+            "Unix time at which the last successful directory run began, even if it waits for an administrator";
         DIRECTORY_INTERVAL = "postern_directory_interval_seconds", "Time between scheduled directory runs";
         BUILD_INFO = "postern_build_info", "Always 1, with the version as a label";
         OPEN_FDS = "process_open_fds", "Open file descriptors";
@@ -79,10 +88,15 @@ pub fn install(started_at: Timestamp) {
             .expect("the buckets are not empty and there is no other recorder")
     });
     describe();
-    describe_counter!(ATTEMPTS, "Verification attempts, by factor and result");
-    describe_counter!(SESSIONS_CREATED, "Sessions created, by kind");
+    describe_counter!(
+        ATTEMPTS,
+        "Verification attempts except over RADIUS, by factor and result: passed, wrong, replayed (code already used), \
+         throttled (during a wait), blocked (method locked), void (email code guessed at too often), cloned (passkey's \
+         counter did not increase), refused (another reason) or fault (internal error)"
+    );
+    describe_counter!(SESSIONS_CREATED, "Sessions created, by kind: account (signed in) or visitor");
     describe_counter!(SESSIONS_ENDED, "Sessions ended before they expired, by kind");
-    describe_counter!(POST_COMMIT_ERRORS, "Steps that failed after a committed change");
+    describe_counter!(POST_COMMIT_ERRORS, "Steps that failed after a committed change, or to record a last use");
     gauge!(BUILD_INFO, "version" => env!("CARGO_PKG_VERSION")).set(1);
     set(START_TIME, started_at.unix_secs());
 }

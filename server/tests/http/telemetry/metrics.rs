@@ -212,23 +212,17 @@ fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
     ]
     .concat();
     let registered: BTreeSet<&str> = sources.split('"').filter(is_metric).collect();
-    let reference = include_str!("../../../../docs/reference/metrics-and-alerts.md");
-    let rows = reference.lines().filter(|line| line.starts_with("| `p")).filter_map(|row| row.split('|').nth(1));
-    let documented: BTreeSet<_> = rows.flat_map(|names| names.split('`')).filter(is_metric).collect();
-    assert_eq!(documented, registered);
 
     let texts = [
-        reference,
-        include_str!("../../../../docs/operate/email.md"),
-        include_str!("../../../../docs/reference/limits.md"),
-        include_str!("../../../../docs/reference/logs.md"),
         include_str!("../../../../docs/operate/back-up.md"),
-        include_str!("../../../../docs/emergencies/email.md"),
-        include_str!("../../../../docs/emergencies/attack.md"),
-        include_str!("../../../../docs/operate/monitor.md"),
-        include_str!("../../../../docs/emergencies/store.md"),
-        include_str!("../../../../docs/operate/master-key.md"),
+        include_str!("../../../../docs/operate/capacity.md"),
+        include_str!("../../../../docs/operate/email.md"),
+        include_str!("../../../../docs/operate/emergencies.md"),
         include_str!("../../../../docs/operate/https.md"),
+        include_str!("../../../../docs/operate/master-key.md"),
+        include_str!("../../../../docs/operate/monitor.md"),
+        include_str!("../../../../docs/operate/stores.md"),
+        include_str!("../../../../docs/reference/limits.md"),
         include_str!("../../../../deploy/monitoring/alerts.yaml"),
         include_str!("../../../../deploy/monitoring/dashboard.json"),
     ]

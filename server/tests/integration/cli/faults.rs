@@ -76,13 +76,11 @@ faults! {
 }
 
 #[test]
-fn reference_lists_every_check_in_its_section() {
-    let reference = include_str!("../../../../docs/reference/checks.md");
-    let (monitored, others) = reference.split_once("## Checks that only doctor runs").expect("two sections");
+fn guide_lists_exactly_the_monitored_checks() {
+    let guide = include_str!("../../../../docs/operate/monitor.md");
 
     for check in Check::VARIANTS {
-        let section = if check.is_monitored() { monitored } else { others };
-        assert!(section.contains(&format!("\n| `{check}` |")), "{check}");
+        assert_eq!(guide.contains(&format!("\n| `{check}` |")), check.is_monitored(), "{check}");
     }
 }
 
