@@ -74,7 +74,14 @@ pub(super) fn after_help() -> String {
          --public-origin. Also pass either --no-mail, or --mail-from together with --smtp-url or \
          --smtp-url-file.\n\
          \nAny other setting that you pass, such as --support-contact, --tls-acme-contact or --trusted-proxies, \
-         is written to the configuration too.";
+         is written to the configuration too. Unless you pass other values, sign-up is closed, a second factor is \
+         required, the walkthrough is off, and vaults, quorums and the MFA API need an account. The time zone is this \
+         machine's, which is usually UTC in a container.\n\
+         \nThe command tests your answers before it writes anything, and never overwrites postern.toml. It generates a \
+         master key, unless master.key exists or you pass --master-key-file. If it finds an earlier store or backups, \
+         it stops unless it has their key.\n\
+         \nTo try a real portal without a service, pass --dir, and enter http://localhost:8080 as the public address. \
+         Then run the two commands that are printed, each in its own terminal.";
     format!("{text}\n\n{}", examples(&["init", "init --name Example --domain example.org --tls proxy"]))
 }
 

@@ -1,5 +1,5 @@
 //! Tests every kind of credential against every way of ending access. The expected results are read from the tables in
-//! `docs/reference/ending-access.md`.
+//! `docs/security/ending-access.md`.
 
 mod contention;
 mod credentials;
@@ -13,10 +13,11 @@ use testkit::app::Backend;
 use self::credentials::{CredentialKind, Credentials, row_heading};
 use self::endings::Ending;
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/ending-access.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/security/ending-access.md");
 
-/// Reads the page's tables, and returns for each row and column whether the credential still works. Panics if a cell
-/// says that a credential still works but gives no reason.
+/// Reads the page's tables, and returns for each credential and ending whether the credential still works. A row or a
+/// column can name several of them, separated by semicolons. Panics if a cell says that a credential still works but
+/// gives no reason.
 fn documented_cells(page: &str) -> BTreeMap<(&str, &str), bool> {
     let mut cells = BTreeMap::new();
     for table in page.split("\n\n").filter(|block| block.starts_with("| Credential |")) {
@@ -26,7 +27,11 @@ fn documented_cells(page: &str) -> BTreeMap<(&str, &str), bool> {
             for (&column, &cell) in rows[0].iter().zip(row).skip(1) {
                 let works = cell != "ended";
                 assert!(!works || page.contains(&format!("\n- {cell}: ")), "{cell} is not explained");
-                cells.insert((row[0], column), works);
+                for credential in row[0].split("; ") {
+                    for ending in column.split("; ") {
+                        cells.insert((credential, ending), works);
+                    }
+                }
             }
         }
     }
