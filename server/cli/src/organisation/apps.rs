@@ -34,9 +34,14 @@ pub enum AppsCommand {
         /// The name that people see
         name: String,
         /// Fills in the settings for a well-known application that runs at --url. See `apps recipes` for the list
+        ///
+        /// The settings are copied once, so an upgrade of Postern does not change them.
         #[arg(long, conflicts_with = "public", help_heading = "OpenID Connect")]
         recipe: Option<String>,
         /// Makes this account an administrator of the application. Needs --recipe
+        ///
+        /// The recipe creates a group such as grafana-admins, and sends it to the application as its administrator
+        /// role. Not every recipe can do this.
         #[arg(long, value_name = "ACCOUNT", help_heading = "OpenID Connect")]
         #[arg(conflicts_with_all = ["hosts", "redirect_uris", "radius_clients"])]
         admin: Option<String>,
@@ -62,6 +67,27 @@ pub enum AppsCommand {
         totp_secret: bool,
     },
     /// Prints an access review as CSV: who can open what, and why
+    ///
+    /// A person has one row for each application or path that admits them. A public path has one row without a person.
+    /// Disabled accounts are left out, and times are in UTC. These columns need an explanation:
+    ///
+    /// `closed_paths` lists the paths of the application whose rules do not admit the person.
+    ///
+    /// `access` is allowed, public, or the reason why the person cannot get in yet, such as invited or level-too-low.
+    /// Review those rows too, because people can usually remove the obstacle themselves.
+    ///
+    /// `admitted_by` is everyone, group:NAME, domain:DOMAIN, or named if the person is listed individually.
+    ///
+    /// `strongest_method` is the person's strongest sign-in method, and `level` is its level. A passkey is called
+    /// security-key, or unapproved-key while it is waiting for approval.
+    ///
+    /// `last_used_at` is the last sign-in, forward auth request, token refresh or RADIUS login, updated once a day.
+    /// Postern cannot see what people do in an OpenID Connect application's own session.
+    ///
+    /// `recorded_since` is the time since which the record of uses is complete. Earlier uses may be missing, for
+    /// example after a restore, so "no record" does not prove that there were none.
+    ///
+    /// `needs_factor_by` is the start of a scheduled level that the person cannot reach yet.
     #[command(after_help = examples(&["apps access", "apps access Wiki --json"]))]
     Access {
         /// The name or id of the application to review. The default is all applications
@@ -94,6 +120,9 @@ pub enum AppsCommand {
         settings: Box<AppSettings>,
     },
     /// Permanently deletes an application, and revokes its tokens
+    ///
+    /// Forward auth then refuses every request for its hosts. Its RADIUS clients get no answer, unless another
+    /// application's range includes them. Its app passwords stop working, even if you add the same host again.
     #[command(after_help = examples(&["apps remove Wiki"]))]
     Remove(Confirmed<App>),
     /// Creates and prints a new secret for an application. The previous secret stops working 7 days after the new one
@@ -139,6 +168,10 @@ pub struct AppSettings {
     fresh: Option<u64>,
     /// Tells the application only about this group, under another name if you add =NAME. By default, a web application
     /// is told all of a person's groups. Can be repeated
+    ///
+    /// '*=NAME' sends NAME for everybody, and '*=' alone sends none of a person's groups. To send all groups again,
+    /// give an empty value ('') and --replace. Renaming a listed group does not change the name that is sent. An OpenID
+    /// Connect application gets the listed groups even if it does not request the scope groups.
     #[arg(long = "send-group", value_name = "GROUP[=NAME]")]
     send_groups: Vec<String>,
     /// A short description of what the application is for
@@ -151,6 +184,14 @@ pub struct AppSettings {
     #[arg(long = "host", value_name = "HOST", help_heading = "Reverse proxy")]
     hosts: Vec<String>,
     /// A rule for the paths that begin with a prefix, such as '/assets public' or '/admin level=3'. Can be repeated
+    ///
+    /// After the path, write `public` to require no sign-in, or any of `who=group:it,@example.org`, `level=3` and
+    /// `fresh=10m`, which replace the application's own values. With `methods=GET,POST`, the rule applies only to those
+    /// methods, and GET includes HEAD. Paths have no wildcards, and the port and query string are ignored.
+    ///
+    /// The first rule that matches applies. For a site that is mostly public, make '/ public' the last rule. If scripts
+    /// on other origins call the application (CORS), make '/ public methods=OPTIONS' the first rule, because preflight
+    /// requests have no cookies.
     #[arg(long = "path", value_name = "RULE", value_parser = parse_path_rule, help_heading = "Reverse proxy")]
     paths: Vec<PathRuleFields>,
     /// Accepts app passwords even where level 3 is required
@@ -161,9 +202,14 @@ pub struct AppSettings {
     #[arg(long, value_name = "VALUE", help_heading = "Reverse proxy")]
     remote_user: Option<String>,
     /// A URI to which Postern may send people back after they have signed in. Can be repeated
+    ///
+    /// A request must match the URI exactly. Only a loopback URI may use any port, if the client is public or the URI
+    /// is registered without a port.
     #[arg(long = "redirect-uri", value_name = "URI", help_heading = "OpenID Connect")]
     redirect_uris: Vec<String>,
     /// Allows plain http in the application's URIs, on private networks
+    ///
+    /// This covers private IP addresses and local names such as nas.lan. Authorization codes then travel unencrypted.
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     #[arg(hide_possible_values = true, help_heading = "OpenID Connect")]
     allow_http: Option<bool>,
@@ -173,11 +219,20 @@ pub struct AppSettings {
     scopes: Vec<String>,
     /// Limits the application to the scopes that you list, plus openid. An empty value ('') allows only openid. Can be
     /// repeated
+    ///
+    /// A sign-in that requests another scope succeeds without that scope. Existing tokens lose a removed scope for
+    /// good, and removing `offline_access` ends all refresh tokens. The list must include every --scope, and groups if
+    /// the application has a --send-group. To lift the limit, allow profile, email, groups and `offline_access`.
     #[arg(long = "allowed-scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     allowed_scopes: Vec<String>,
     /// A claim to send, to everyone or for the members of a group. For each name, the first that fits wins. Can be
     /// repeated
+    ///
+    /// A name is ASCII, and can be a URL. If it contains any other colon, write a claim for everyone as '*:NAME=JSON'.
+    /// Names that Postern sends, or that JWT or OpenID Connect define, are refused in any letter case. An application
+    /// can have 50 claims of up to 900 bytes each. The largest claims of all names can have 1,500 bytes together, so
+    /// that an ID token fits into a URL. You cannot delete a group that a claim names.
     #[arg(long = "claim", value_name = "[GROUP:]NAME=JSON", help_heading = "OpenID Connect")]
     claims: Vec<String>,
     /// How long a refresh token stays valid after its last use. A new application has 30d

@@ -1,4 +1,4 @@
-//! Real RADIUS clients against the real binary, with the configuration that the guides show.
+//! Real RADIUS clients against the real binary, with the configuration that the guide shows.
 
 mod host;
 mod openvpn;
@@ -8,7 +8,7 @@ mod server;
 mod ssh;
 mod sudo;
 
-const SSH_GUIDE: &str = include_str!("../../../../../docs/administer/protect-ssh.md");
+const SSH_GUIDE: &str = include_str!("../../../../../docs/administer/radius.md");
 
 /// Returns the guide's code block that begins with `start`, without the indentation of its numbered step.
 #[track_caller]

@@ -12,7 +12,7 @@ use super::program::Daemon;
 use super::server::RadiusServer;
 use super::{block, substitute};
 
-const GUIDE: &str = include_str!("../../../../../docs/administer/protect-openvpn.md");
+const GUIDE: &str = include_str!("../../../../../docs/administer/radius.md");
 const READY: &str = "Initialization Sequence Completed";
 
 const SERVER_CONFIGURATION: &str = "\
@@ -38,6 +38,13 @@ reneg-pkts 2
 verb 3
 ";
 
+/// Returns the code block that begins with `start` in the guide's section on OpenVPN.
+#[track_caller]
+fn openvpn_block(start: &str) -> String {
+    let (_, section) = GUIDE.split_once("## Configure OpenVPN").expect("the guide has the section");
+    block(section, start)
+}
+
 struct Vpn {
     port: String,
     server: Daemon,
@@ -46,16 +53,16 @@ struct Vpn {
 
 impl Vpn {
     fn with_pam(portal: &RadiusServer) -> Self {
-        Self::start(Host::new(portal, "openvpn", &block(GUIDE, "auth ")), &block(GUIDE, "plugin "))
+        Self::start(Host::new(portal, "openvpn", &openvpn_block("auth ")), &openvpn_block("plugin "))
     }
 
     fn with_radius_plugin(portal: &RadiusServer) -> Self {
         let host = Host::empty();
-        let settings = substitute(&block(GUIDE, "NAS-Identifier"), "1812", &portal.address.port().to_string());
+        let settings = substitute(&openvpn_block("NAS-Identifier"), "1812", &portal.address.port().to_string());
         let settings = substitute(&substitute(&settings, "10.0.0.5", "127.0.0.1"), "/etc/openvpn/", "");
         host.write("radiusplugin.cnf", &substitute(&settings, "SECRET", &portal.secret));
 
-        let plugin = block(GUIDE, "plugin /usr/lib/openvpn/radiusplugin.so");
+        let plugin = openvpn_block("plugin /usr/lib/openvpn/radiusplugin.so");
         Self::start(host, &substitute(&plugin, "/etc/openvpn/", ""))
     }
 
@@ -64,7 +71,7 @@ impl Vpn {
         assert!(getuid().is_root(), "OpenVPN needs root; skip these tests with `--skip openvpn::`");
         write_certificates(&host, &["server", "ada", "bob"]);
         host.write("server.conf", &[SERVER_CONFIGURATION, plugin].concat());
-        host.write("client.conf", &[CLIENT_CONFIGURATION, &block(GUIDE, "auth-user-pass")].concat());
+        host.write("client.conf", &[CLIENT_CONFIGURATION, &openvpn_block("auth-user-pass")].concat());
         let port = free_port().to_string();
         let mut command = host.command("/usr/sbin/openvpn");
         command.args(["--config", "server.conf", "--lport", &port]);
