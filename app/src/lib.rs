@@ -4,7 +4,7 @@
 //! console, the vault and the quorum. Only the module `organisation` refers to the crates in `app/organisation`.
 //!
 //! The crates in `app/` do no I/O and read no clock themselves. They use the traits in [`postern_core::port`] instead.
-//! See `docs/explore/architecture.md` for their dependency graph.
+//! See `docs/develop/architecture.md` for their dependency graph.
 //!
 //! Tests are in `app/tests`.
 

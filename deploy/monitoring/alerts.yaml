@@ -1,7 +1,7 @@
 # Prometheus rules for Postern, for a scrape job called "postern" (docs/operate/monitor.md).
 # Load them with `rule_files` in prometheus.yml. alerts_test.yaml tests each of them.
 #
-# The rules on postern_check_status report Postern's own health checks (docs/reference/checks.md). The other rules watch
+# The rules on postern_check_status report Postern's own health checks (docs/operate/monitor.md). The other rules watch
 # traffic and resources.
 
 groups:
@@ -26,7 +26,7 @@ groups:
         annotations:
           summary: 'The check "{{ $labels.check }}" fails on {{ $labels.instance }}'
           description: Run `postern doctor` on that instance. It names the cause, and what to do.
-          runbook: docs/reference/checks.md#monitored-checks
+          runbook: docs/operate/monitor.md#monitored-checks
 
       - alert: PosternDataLost
         expr: postern_check_status{check="data_loss"} == 2
@@ -35,7 +35,7 @@ groups:
           summary: "The store of {{ $labels.instance }} was wiped, or went back to older data"
           description: >-
             Accounts may be missing, and revoked access may work again. Run `postern doctor` on that instance.
-          runbook: docs/emergencies/store.md#data-is-missing
+          runbook: docs/operate/emergencies.md#data-is-missing
 
       # A status of 1 means advice. Only these two checks fire an alert for it, because the advice of other checks may
       # be about a deliberate choice, such as making backups from cron.
@@ -46,7 +46,7 @@ groups:
         annotations:
           summary: 'The check "{{ $labels.check }}" needs an administrator'
           description: The console's overview and `postern doctor` say what to do.
-          runbook: docs/reference/checks.md#monitored-checks
+          runbook: docs/operate/monitor.md#monitored-checks
 
       # Catches a mail backlog that comes and goes. Codes expire after 5 minutes, so such a backlog may never last long
       # enough to fire PosternCheckFailed.
@@ -56,7 +56,7 @@ groups:
         annotations:
           summary: "Email delivery on {{ $labels.instance }} keeps failing and recovering"
           description: The mail server may be too slow. Search the log for "mail delivery fails".
-          runbook: docs/emergencies/email.md#codes-wait-or-fail
+          runbook: docs/operate/email.md#emails-do-not-arrive
 
       # Waits 6 minutes, so that the errors of a single Redis failover do not fire it.
       - alert: PosternStoreFaults
@@ -68,7 +68,7 @@ groups:
           description: >-
             Requests get 503. `/readyz` and `postern doctor` report the cause, such as a full disk or an unreachable
             Redis.
-          runbook: docs/emergencies/store.md#requests-get-503
+          runbook: docs/operate/emergencies.md#requests-get-503
 
       - alert: PosternStoreSlow
         expr: |-
@@ -79,7 +79,7 @@ groups:
           summary: "p99 store latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
           description: >-
             Check for disk contention (`iostat -x 5`) or slow Redis commands (`redis-cli slowlog get`).
-          runbook: docs/emergencies/store.md#if-the-store-is-slow
+          runbook: docs/operate/emergencies.md#if-the-store-is-slow
 
       # Compares the last ten minutes with the last day. During Postern's first day there is no baseline, so any such
       # traffic counts as above average.
@@ -95,7 +95,7 @@ groups:
           description: >-
             This is over five times the average. A single source network suggests an attack or a faulty client. If the
             source is your proxy, add it to trusted_proxies.
-          runbook: docs/emergencies/attack.md#many-attempts-fail
+          runbook: docs/operate/emergencies.md#many-attempts-fail
 
       - alert: PosternManyWrongAnswers
         expr: |-
@@ -110,7 +110,7 @@ groups:
             This is over five times the average. Failures across many networks or accounts suggest a brute-force attack.
             If TOTP fails for everyone, check for clock skew: run `postern doctor --ntp
             pool.ntp.org`.
-          runbook: docs/emergencies/attack.md#many-attempts-fail
+          runbook: docs/operate/emergencies.md#many-attempts-fail
 
       - alert: PosternLogLinesLost
         expr: increase(postern_log_lines_dropped_total[10m]) > 0
@@ -120,7 +120,7 @@ groups:
           description: >-
             The log consumer is too slow. Check the disk and the load of journald or the container runtime, or
             reduce verbosity with the `log` setting.
-          runbook: docs/reference/logs.md#dropped-lines
+          runbook: docs/operate/monitor.md#dropped-lines
 
       - alert: PosternDescriptorsUsedUp
         expr: process_open_fds{job="postern"} / process_max_fds{job="postern"} > 0.8

@@ -5,7 +5,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/containers.sh"
 source "$root/deploy/test/guides.sh"
 
 engine=docker
-install_guide=$root/docs/operate/install-with-compose.md
+install_guide=$root/docs/operate/install.md
 origin=https://mfa.example.org
 # shellcheck disable=SC2034 # For the tests that source this file.
 acme_directory=https://acme.example.org:14000/dir

@@ -1,4 +1,4 @@
-// Allows only what the browsers in docs/reference/accessibility.md support. Paths start at the repository's root.
+// Allows only what the browsers in docs/reference/limits.md support. Paths start at the repository's root.
 import parser from "@typescript-eslint/parser";
 import baseline from "eslint-plugin-baseline-js";
 

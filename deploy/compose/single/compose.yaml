@@ -8,7 +8,7 @@
 # Keep a copy of the configuration, which includes the master key, somewhere safe:
 #   docker compose cp postern:/etc/postern/. config
 # If you already have a portal whose master key is in /data, do not run `init`. Follow "Move from a single volume" in
-# docs/operate/install-with-compose.md instead.
+# docs/operate/install.md instead.
 name: postern
 
 services:

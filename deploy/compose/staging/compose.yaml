@@ -18,7 +18,7 @@
 #   docker compose create
 #   tar --create --owner 65532 --mode go= --directory backups . | docker compose cp - postern-1:/backups
 #   docker compose run --rm postern-1 restore /backups
-# Then continue at step 3 of "Steps" in docs/operate/restore.md. Wherever that guide says `sudo postern-admin`, use
+# Then continue at step 3 of "Restore the data" in docs/operate/back-up.md. Wherever that guide says `sudo postern-admin`, use
 # `docker compose run --rm postern-1`.
 # Caddy needs no rate limits: Postern limits attempts, emails, CPU-intensive work and connections itself.
 name: postern-staging

@@ -1,4 +1,4 @@
-# The store: Valkey, which is Redis-compatible, with two replicas (docs/operate/redis.md).
+# The store: Valkey, which is Redis-compatible, with two replicas (docs/operate/stores.md).
 
 resource "aws_elasticache_subnet_group" "postern" {
   name       = "postern"
@@ -19,7 +19,7 @@ ephemeral "aws_secretsmanager_secret_version" "redis_password" {
   secret_id = local.core.secret_arns["redis-password"]
 }
 
-# Replaces the default user, which has no password and full access. The ACL is from docs/operate/redis.md.
+# Replaces the default user, which has no password and full access. The ACL is from docs/operate/stores.md.
 resource "aws_elasticache_user" "postern" {
   user_id              = "postern"
   user_name            = "default"

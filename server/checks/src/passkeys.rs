@@ -18,7 +18,7 @@ pub(crate) fn judge(hosts: &PasskeyHosts) -> Vec<Finding> {
         let people = if count == 1 { "person" } else { "people" };
         format!(
             "the passkeys of {count} {people} work only at {host}; {remedy} \"Move to another hostname\" in the \
-             guide \"Move a portal\""
+             guide \"Back up, restore and move\""
         )
     };
     hosts.former.iter().map(describe).map(|text| Check::Passkeys.finding(severity, text)).collect()

@@ -4,7 +4,7 @@
 //! Up to `MAIL FROM`, the server knows nothing about the email, so a failure concerns all emails. A failure after that
 //! step is ambiguous. The provider's quota may be used up, or a user may have entered a bad address or a name that a
 //! spam filter blocks. To tell these apart, the client repeats the failed step with an address or a message that the
-//! user did not choose. See `docs/explore/decisions.md#a-second-attempt-confirms-a-mail-outage`.
+//! user did not choose. See `docs/develop/decisions.md#a-second-attempt-confirms-a-mail-outage`.
 
 use std::time::Duration;
 

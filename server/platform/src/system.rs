@@ -49,7 +49,7 @@ pub fn system_time_zone() -> Option<TimeZone> {
 }
 
 /// Returns the rustls crypto provider that all TLS connections use.
-#[expect(deprecated, reason = "ring has no post-quantum key exchange; see docs/explore/decisions.md#tls-with-ring")]
+#[expect(deprecated, reason = "ring has no post-quantum key exchange; see docs/develop/decisions.md#tls-with-ring")]
 pub fn crypto_provider() -> CryptoProvider {
     rustls::crypto::ring::default_provider()
 }

@@ -11,9 +11,9 @@ use testkit::smtp::SmtpServer;
 use testkit::terminal::Terminal;
 
 const README: &str = include_str!("../../../README.md");
-const ADD_SIGN_IN: &str = include_str!("../../../docs/explore/add-sign-in.md");
+const ADD_SIGN_IN: &str = include_str!("../../../docs/use/mfa-api.md");
 const MAIL: &str = include_str!("../../../docs/operate/email.md");
-const QUORUM_API: &str = include_str!("../../../docs/reference/quorum-api.md");
+const QUORUM_API: &str = include_str!("../../../docs/use/quorum.md");
 
 /// Returns the document's shell code block at `index`, which may be indented in a list.
 fn commands(document: &'static str, index: usize) -> &'static str {

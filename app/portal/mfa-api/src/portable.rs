@@ -1,4 +1,4 @@
-//! Export and import of an API key and its users, with their secrets in plain text. `docs/reference/mfa-api.md`
+//! Export and import of an API key and its users, with their secrets in plain text. `docs/use/migrate.md`
 //! describes the format.
 
 use std::collections::{BTreeMap, HashMap};

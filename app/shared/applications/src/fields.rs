@@ -74,9 +74,8 @@ pub struct ApplicationFields {
     pub level_from: Option<String>,
     /// How recently, in seconds, a person must have verified a sign-in method. Default: 0, which sets no limit.
     pub fresh: Option<u64>,
-    /// The groups that are sent to the application, in addition to those in `who`. `GROUP` sends a group under its own
-    /// name, `GROUP=NAME` sends it as `NAME`, and `*=NAME` sends `NAME` for everyone. Default: all of a person's
-    /// groups.
+    /// The groups that are sent to the application. `GROUP` sends a group under its own name, `GROUP=NAME` sends it
+    /// as `NAME`, and `*=NAME` sends `NAME` for everyone. Default: all of a person's groups.
     pub send_groups: Option<Vec<String>>,
     /// Reverse proxy: the hosts, without wildcards.
     pub hosts: Option<Vec<String>>,

@@ -203,7 +203,7 @@ fn stored_types_are_those_of_the_last_release_or_have_a_new_version() {
     if is_release && release != env!("CARGO_PKG_VERSION") {
         assert!(
             std::env::var_os("SAVE_RELEASE_FIXTURES").is_some(),
-            "save this release's types; see docs/explore/release.md"
+            "save this release's types; see docs/develop/tests.md"
         );
         let definitions = Vec::from_iter(current).join("\n");
         let text = format!("{} {STORE_VERSION}\n{definitions}\n", env!("CARGO_PKG_VERSION"));

@@ -63,7 +63,7 @@ impl RedisStore {
             }
             let reason = error.into_reason();
             StoreError::Unusable(format!(
-                "{reason}. Correct this, or use a server that the guide \"Connect to Redis\" lists as supported"
+                "{reason}. Correct this, or use a server that the guide \"Stores and Redis\" lists as supported"
             ))
         })
     }

@@ -1,5 +1,5 @@
 //! How each kind of credential is issued and used. These are the rows of the tables in
-//! `docs/reference/ending-access.md`.
+//! `docs/security/ending-access.md`.
 
 use postern_core::model::Role;
 use postern_testing::Authenticator;
@@ -35,7 +35,7 @@ const ACCESS_CODE_STEP: &str = "Enter your access code";
 
 pub const RECOVER: &str = "/forms/recover";
 
-/// A kind of credential. Each kind has a row in `docs/reference/ending-access.md`, which says what ends it.
+/// A kind of credential. Each kind has a row in `docs/security/ending-access.md`, which says what ends it.
 ///
 /// Two compile-time checks keep this list complete. The test of that page does not compile until it can use every kind,
 /// and the tests of `Account` do not compile until a new field has been checked against this list.

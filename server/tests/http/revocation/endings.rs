@@ -1,4 +1,4 @@
-//! The ways of ending access. These are the columns of the tables in `docs/reference/ending-access.md`.
+//! The ways of ending access. These are the columns of the tables in `docs/security/ending-access.md`.
 
 use std::time::Duration;
 

@@ -1,8 +1,5 @@
 //! The front page, the page about the installation, navigation, `robots.txt` and link previews.
 
-use std::fs;
-use std::path::Path;
-
 use testkit::account::signed_in;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
@@ -135,14 +132,13 @@ async fn sample_company_and_install_page_are_offered_only_in_demo_mode() {
 async fn install_page_commands_match_the_installation_guides() {
     let app = TestApp::demo(Backend::Embedded).await;
     let page = app.browser().get("/install").await;
-    let guides = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/operate");
+    let guide = include_str!("../../../../docs/operate/install.md");
 
-    for (section, count, file) in [("#package", 4, "install.md"), ("#compose", 5, "install-with-compose.md")] {
-        let guide = fs::read_to_string(guides.join(file)).expect("a guide");
+    for (section, count) in [("#package", 4), ("#compose", 5)] {
         let commands = page.texts(&format!("{section} .command"));
         assert_eq!(commands.len(), count, "{section}");
         for command in commands {
-            assert!(guide.split(['\n', '`']).any(|code| code.trim() == command), "{file} lacks `{command}`");
+            assert!(guide.split(['\n', '`']).any(|code| code.trim() == command), "the guide lacks `{command}`");
         }
     }
 }

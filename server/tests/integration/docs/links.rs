@@ -107,7 +107,7 @@ fn runbook_links_in_alerts_resolve() {
 
 #[test]
 fn directory_guide_shows_the_tested_configurations() {
-    let guide = "docs/administer/connect-a-directory.md";
+    let guide = "docs/administer/directory.md";
 
     let text = fs::read_to_string(root().join(guide)).expect("a guide");
 

@@ -1,4 +1,4 @@
-//! The self-test and the store suite on the servers that `docs/operate/redis.md` lists as tested or imitated.
+//! The self-test and the store suite on the servers that `docs/operate/stores.md` lists as tested or imitated.
 
 use std::sync::Arc;
 

@@ -87,7 +87,7 @@ fn describe_check(frame: &Frame, report: &Report, check: Check) -> Vec<Problem> 
         Check::AuditLog => vec![full_audit_log(frame, report, tone)],
         Check::Backup if report.backups.is_some() => see_doctor(IconName::Database, backup_title(report)),
         _ if !report.health.checks.has_problem(check) => Vec::new(),
-        Check::Store => problem(IconName::Database, message!("console-problem-store"), guide("emergencies/store")),
+        Check::Store => problem(IconName::Database, message!("console-problem-store"), guide("operate/emergencies")),
         Check::DataLoss => see_doctor(IconName::Database, t!("console-problem-check", "data-loss")),
         Check::Records => see_doctor(IconName::Database, t!("console-problem-check", "records")),
         Check::Clock => see_doctor(IconName::Clock, t!("console-problem-check", "clock")),

@@ -1,6 +1,6 @@
 //! Recipes: how particular applications connect with OpenID Connect.
 //!
-//! Each is one file in `app/organisation/management/recipes`, whose format `docs/explore/write-a-recipe.md` describes.
+//! Each is one file in `app/organisation/management/recipes`, whose format `CONTRIBUTING.md` describes.
 //! The console, the command line and the guides all show the same [`RecipeSetup`].
 //!
 //! | file | contents |

@@ -1,5 +1,5 @@
 //! Lifetimes, quotas and throttle policies that several modules share.
-//! `docs/explore/decisions.md#lockout-after-50-failures` gives the reasons for the numbers of the throttle.
+//! `docs/develop/decisions.md#lockout-after-50-failures` gives the reasons for the numbers of the throttle.
 
 use std::time::Duration;
 

@@ -3,7 +3,7 @@
 //! The commit that makes a change also stores its event, as a *pending* event. About a second later, a running server
 //! moves the event into a hash *chain*, which makes tampering detectable, and writes it to the process log. Chains are
 //! stored in records called *segments*, and one record, the *head*, lists the chains. See
-//! `docs/explore/decisions.md#audit-log-in-segments`.
+//! `docs/develop/decisions.md#audit-log-in-segments`.
 //!
 //! | Module | Contents |
 //! |---|---|

@@ -1,7 +1,7 @@
 //! Browser sessions: creation, expiry, id rotation and cookies.
 //!
 //! Handlers extract an [`ActiveSession`], and the server calls [`LazySession::commit`] after them. Handlers never
-//! rotate the id or set the cookie themselves. See `docs/explore/decisions.md#our-own-session-layer`.
+//! rotate the id or set the cookie themselves. See `docs/develop/decisions.md#our-own-session-layer`.
 
 mod accounts_cookie;
 pub mod address_cookie;

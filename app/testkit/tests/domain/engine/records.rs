@@ -117,7 +117,7 @@ fn oversized_record_is_rejected() {
     }
 }
 
-/// Tests the rules of "Record layout" in `docs/explore/architecture.md`.
+/// Tests the rules of "Record layout" in `docs/develop/architecture.md`.
 #[test]
 fn unknown_and_missing_optional_fields_are_accepted() {
     let now = Timestamp::from_secs(1_000);

@@ -2,7 +2,7 @@
 //!
 //! `begin` returns the state to store and the options for the browser. The caller takes the state out of the store
 //! before it verifies the response, so that a challenge is used at most once. Postern runs a few checks of its own
-//! before it calls the library. `docs/explore/decisions.md#our-own-webauthn-policy` lists where Postern differs from
+//! before it calls the library. `docs/develop/decisions.md#our-own-webauthn-policy` lists where Postern differs from
 //! the library.
 
 use data_encoding::BASE64URL_NOPAD;

@@ -9,7 +9,7 @@ pub enum Durability {
     /// The write is saved later: with the next immediate write, within a minute, or at shutdown. It is visible at once,
     /// but is left out of the backup journal.
     ///
-    /// Use this only for data that `docs/operate/storage.md` allows a crash to lose. It also suits a short-lived value,
+    /// Use this only for data that `docs/operate/stores.md` allows a crash to lose. It also suits a short-lived value,
     /// if an immediate write will follow before anybody relies on that value.
     Deferred,
 }
