@@ -104,12 +104,12 @@ A recipe registers a well-known application for OpenID Connect, and gives you th
 You need the administrator [role](../administer/roles.md). Replace the example names and addresses with your own.
 
 1. Run the recipe's `apps add` command, or select **Add application** in the admin console. `--group staff` gives that
-   [group](../administer/people.md) access. `--admin ada` makes Ada an administrator of the application, by adding her
+   [group](../administer/people.md#groups) access. `--admin ada` makes Ada an administrator of the application, by adding her
    to a new group such as `grafana-admins`.
 2. Postern shows the remaining steps with your own values filled in. Copy the client secret, if there is one, because it
    is shown only once. Paste it in place of `{SECRET_PLACEHOLDER}`, or when a command asks for it.
 3. Sign in to the application. If that fails, its page in the console says
-   [which sign-ins Postern refused, and why](../administer/applications.md).
+   [which sign-ins Postern refused, and why](../administer/applications.md#troubleshoot-an-application).
 4. Once that works, **turn off the application's own password sign-in**, with which people could bypass Postern.
 
 ## Applications
@@ -121,7 +121,7 @@ HashiCorp Vault. The others are based on the application's documentation or sour
 |---|---|---|---|
 {}
 
-If your application is not listed, [add it by hand](../administer/openid-connect.md), or [write a recipe](../../CONTRIBUTING.md).
+If your application is not listed, [add it by hand](../administer/openid-connect.md), or [write a recipe](../../CONTRIBUTING.md#write-a-recipe).
 The guide to OpenID Connect also names the few applications that do not work with Postern.
 ",
         recipes.iter().map(row).collect::<Vec<_>>().join("\n")

@@ -17,7 +17,7 @@ const SKIPPED_HOTP_CODES: u64 = 11;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
     Store,
-    /// What a restore invalidates is in `docs/operate/restore.md`.
+    /// What a restore invalidates is in `docs/operate/back-up.md`.
     Backup,
 }
 
