@@ -11,7 +11,6 @@ use std::path::{Path, PathBuf};
 use postern_backup::BackupSealer;
 use postern_core::engine::{History, Point};
 use postern_core::model::Timestamp;
-use postern_core::port::Cause;
 
 use super::backup::Backup;
 use super::files::{is_journal, is_same_lineage, list_backups};
@@ -137,18 +136,14 @@ impl BackupCatalog {
         branches
     }
 
-    /// Returns the one of several `branches` that has everything worth keeping: the others have only bookkeeping of
-    /// their own, or changes whose loss it has accepted.
+    /// Returns the one of several `branches` that has everything worth keeping.
     pub fn complete_branch(&self, branches: &[Branch], sealer: &BackupSealer) -> Option<Branch> {
         let is_complete = |Branch { history, .. }: &&Branch| {
             let mut others = self.ends().filter(|(_, end)| !history.contains(*end));
             others.all(|(path, end)| {
                 !branches.iter().any(|branch| branch.history.contains(end))
-                    || read_witnesses(path, is_journal(path), sealer).is_some_and(|(file, _)| {
-                        let (own, shared) = history.parting_from(&file);
-                        let has_accepted = own.iter().any(|checkpoint| checkpoint.cause == Cause::Recovery);
-                        shared.is_some() && (has_accepted || history.lacks(&file).is_empty())
-                    })
+                    || read_witnesses(path, is_journal(path), sealer)
+                        .is_some_and(|(file, _)| history.is_complete_beside(&file))
             })
         };
         let are_known = branches.iter().all(|branch| branch.history.end().is_some());

@@ -37,6 +37,15 @@ struct File {
     ends_at: Timestamp,
 }
 
+/// The files in the folder that show no loss, but would stop a restore of the whole folder.
+#[derive(Debug, Default)]
+pub struct OtherFiles {
+    /// Those that share no history with the store.
+    pub of_other_portal: Vec<String>,
+    /// Those with changes that a restore has left behind.
+    pub undone: Vec<String>,
+}
+
 /// Compares the files of one process with its store.
 pub struct Comparison {
     pub settings: BackupSettings,
@@ -90,9 +99,8 @@ impl Comparison {
         }
     }
 
-    /// Compares the folder, and returns the files that seem to be another portal's. An unreadable folder counts as
-    /// empty, because the schedule reports it.
-    pub async fn compare_folder(&self) -> io::Result<Vec<String>> {
+    /// Compares the folder. An unreadable one counts as empty, because the schedule reports it.
+    pub async fn compare_folder(&self) -> io::Result<OtherFiles> {
         let (dir, sealer) = (self.settings.dir.clone(), self.sealer.clone());
         let catalog = spawn_blocking(move || BackupCatalog::read(&dir, &sealer)).await?.unwrap_or_default();
         let history = self.history().await?;
@@ -109,8 +117,16 @@ impl Comparison {
         if self.settings.bucket.is_none() {
             self.is_complete.send_replace(true);
         }
-        files.retain(|file| !is_related(&history, file) && !history.supersedes(&file.history));
-        Ok(files.into_iter().map(|file| file.name).collect())
+
+        let mut others = OtherFiles::default();
+        for file in files {
+            match (is_related(&history, &file), history.supersedes(&file.history)) {
+                (false, false) => others.of_other_portal.push(file.name),
+                (true, true) if !history.is_complete_beside(&file.history) => others.undone.push(file.name),
+                _ => {}
+            }
+        }
+        Ok(others)
     }
 
     /// Compares the bucket's new files, and returns its highest backup number, or 0.
@@ -151,29 +167,33 @@ impl Comparison {
     }
 
     async fn record(&self, files: &[File], bucket: Option<String>, has_own: bool, is_first: bool) -> io::Result<()> {
-        let judge = |history: &History| {
-            let mut evidence = judge(history, is_first.then_some(&self.start), files, has_own);
-            evidence.file.iter_mut().for_each(|file| file.bucket.clone_from(&bucket));
-            evidence
-        };
-        let found = judge(&self.history().await?);
-        if found.lost.is_empty() {
+        let found = judge(&self.history().await?, is_first.then_some(&self.start), files, has_own);
+        if found.file.is_none() {
             return Ok(());
         }
 
-        let is_alone = found.is_certain && self.was_alone.clone().await;
-        let judge = |history: &History| {
-            let evidence = judge(history);
-            Evidence { is_certain: evidence.is_certain && is_alone, ..evidence }
-        };
-        Loss::record(&*self.store.store(), &SystemEntropy, SystemClock.now(), &judge)
-            .await
-            .map_err(io::Error::other)?;
-        self.store.check_loss().await.map(drop).map_err(io::Error::other)
+        // Looking for other instances can take seconds, and the loss is reported meanwhile.
+        for start in [None, Some(&self.start)] {
+            let judge = |history: &History| {
+                let mut evidence = judge(history, start, files, has_own);
+                evidence.file.iter_mut().for_each(|file| file.bucket.clone_from(&bucket));
+                evidence
+            };
+            let recorded = Loss::record(&*self.store.store(), &SystemEntropy, SystemClock.now(), &judge).await;
+            let verdict = recorded.map_err(io::Error::other)?.1.unwrap_or_default();
+            self.store.check_loss().await.map_err(io::Error::other)?;
+
+            let proof = Evidence { proven: found.proven.clone(), ..Evidence::default() };
+            if verdict.clone().with(proof) == verdict || !self.was_alone.clone().await {
+                break;
+            }
+        }
+        Ok(())
     }
 }
 
-/// Returns what `files` show the store to have lost. Only the first comparison of a process has its `start`.
+/// Returns what `files` show the store to have lost. Only the first comparison of a process that started alone
+/// has its `start`, and can prove a loss.
 fn judge(store: &History, start: Option<&History>, files: &[File], has_own_backup: bool) -> Evidence {
     // Files that share nothing with the store are another portal's, unless the store has no backup there at all.
     let is_emptied =
@@ -187,18 +207,20 @@ fn judge(store: &History, start: Option<&History>, files: &[File], has_own_backu
             continue;
         }
         evidence.is_emptied |= !is_related(store, file);
-        evidence.is_certain |= is_related(store, file)
+        let is_proof = is_related(store, file)
             && start.is_some_and(|start| {
                 let has_parted_before = start.parting_from(&file.history).1 == store.parting_from(&file.history).1;
                 has_parted_before && file.history.lacks(start).is_empty()
             });
-        evidence.lost.extend(lost);
+        if is_proof { &mut evidence.proven } else { &mut evidence.suspected }.extend(lost);
         newest = newest.filter(|newest| newest.ends_at >= file.ends_at).or(Some(file));
     }
 
-    evidence.lost.sort_by_key(|witness| std::cmp::Reverse((witness.class, witness.point.position)));
-    evidence.lost.dedup_by_key(|witness| witness.class);
-    let reaches = evidence.lost.iter().filter_map(|witness| witness.point.position).max();
+    for lost in [&mut evidence.proven, &mut evidence.suspected] {
+        lost.sort_by_key(|witness| std::cmp::Reverse((witness.class, witness.point.position)));
+        lost.dedup_by_key(|witness| witness.class);
+    }
+    let reaches = evidence.proven.iter().chain(&evidence.suspected).filter_map(|witness| witness.point.position).max();
     evidence.file =
         newest.map(|file| LostFile { name: file.name.clone(), bucket: None, ends_at: file.ends_at, reaches });
     evidence

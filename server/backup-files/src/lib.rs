@@ -36,7 +36,7 @@ pub use backup::Backup;
 pub use bucket::{Bucket, BucketError};
 pub use catalog::{BackupCatalog, Branch, highest_number};
 pub use commits::{HistoryCommits, VerifyHash};
-pub use comparison::Comparison;
+pub use comparison::{Comparison, OtherFiles};
 pub use directory::BackupDirectory;
 pub use export::{BackupSource, Contents, Export, write_backup};
 pub use files::{

@@ -41,6 +41,17 @@ pub(crate) fn judge_other_portal(files: &[String]) -> Option<Finding> {
     Some(Check::Backup.finding(Problem, text))
 }
 
+/// Reports files whose changes a restore has left behind.
+pub(crate) fn judge_undone(files: &[String]) -> Option<Finding> {
+    let text = format!(
+        "{} has changes that a restore has undone (such files: {}), so the next restore will ask which history you \
+         want. Once you no longer need them, run `postern accept-loss`, which moves these files aside",
+        files.last()?,
+        files.len()
+    );
+    Some(Check::Backup.finding(Advice, text))
+}
+
 pub(crate) fn journal_gap() -> Finding {
     Check::Backup
         .finding(Problem, "the journal has a gap, so a restore would lose changes until the next backup is made")
@@ -52,7 +63,7 @@ pub(crate) fn judge_age(settings: &BackupSettings, newest: Option<&Backup>, now:
     let Some(backup) = newest else {
         return Check::Backup.finding(
             Advice,
-            format!("{dir} has no backup of this portal yet; the portal makes the first one when it starts"),
+            format!("{dir} has no backup of this portal yet; the portal makes one when it starts, or run `postern backup {dir}`"),
         );
     };
     let Some(age) = backup.age(now) else {

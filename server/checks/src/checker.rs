@@ -318,10 +318,11 @@ impl Sources {
         // Errors are ignored here, because other checks report an outage of the store, and an unreadable directory or
         // bucket.
         _ = Box::pin(directory.comparison.compare_bucket()).await;
-        let foreign = Box::pin(directory.comparison.compare_folder()).await.unwrap_or_default();
+        let others = Box::pin(directory.comparison.compare_folder()).await.unwrap_or_default();
         let mut findings = Vec::new();
         if matches!(self.backend.loss().await, Ok(None)) {
-            findings.extend(backups::judge_other_portal(&foreign));
+            findings.extend(backups::judge_other_portal(&others.of_other_portal));
+            findings.extend(backups::judge_undone(&others.undone));
         }
         if let Ok((_, Some(newest))) = self.read_backups(settings).await {
             findings.extend(spawn_blocking(move || backups::verify(&newest, &sealer)).await?);

@@ -114,9 +114,8 @@ impl World {
 
     fn compare_folder(&mut self, is_start: bool) {
         let history = self.store.history();
-        let mut evidence = judge(&history, is_start.then_some(&history), &self.folder, true);
         let is_alone = is_start && self.instances.iter().all(Option::is_none);
-        evidence.is_certain &= is_alone;
+        let evidence = judge(&history, is_alone.then_some(&history), &self.folder, true);
 
         if is_alone {
             let newest = self.store.commits.last().map_or(0, |(id, _)| *id);
@@ -140,7 +139,7 @@ impl World {
 
         let history = self.store.history();
         for seen in self.instances.clone().into_iter().flatten() {
-            self.record(Evidence { lost: history.has_lost(&seen), is_certain: true, ..Evidence::default() });
+            self.record(Evidence { proven: history.has_lost(&seen), ..Evidence::default() });
             let lacks_access = history.lacks(&seen).iter().any(|witness| witness.class == Class::Access);
             self.must_close |= lacks_access;
         }

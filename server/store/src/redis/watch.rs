@@ -108,7 +108,7 @@ impl RedisStore {
         let pool = self.primaries.router.data_pool();
         let before = watch.seen.lock().clone();
 
-        let judge = |now: &History| Evidence { lost: now.has_lost(&before), is_certain: true, ..Evidence::default() };
+        let judge = |now: &History| Evidence { proven: now.has_lost(&before), ..Evidence::default() };
         let recorded = Loss::record(self, &SystemEntropy, SystemClock.now(), &judge).await;
         let (history, loss) = recorded.inspect_err(|_| watch.verdict.write().0 = None)?;
 

@@ -174,6 +174,14 @@ impl History {
         !are_routine(self.parting_from(other).0.iter())
     }
 
+    /// Returns whether `other` has nothing worth keeping of its own: only bookkeeping, or changes whose loss this
+    /// history has accepted.
+    pub fn is_complete_beside(&self, other: &Self) -> bool {
+        let (own, shared) = self.parting_from(other);
+        let has_accepted = own.iter().any(|checkpoint| checkpoint.cause == Cause::Recovery);
+        shared.is_some() && (has_accepted || self.lacks(other).is_empty())
+    }
+
     /// Adds the oldest checkpoints back to this history. The log of checkpoints has a limited length, so an `ancestor`
     /// can still have checkpoints that this history has dropped. Returns whether any were added.
     pub fn extend_back(&mut self, ancestor: &Self) -> bool {

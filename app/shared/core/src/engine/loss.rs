@@ -45,10 +45,10 @@ pub struct LostFile {
 /// What one process, folder or bucket shows a store to have lost.
 #[derive(Debug, Default)]
 pub struct Evidence {
-    /// The witnesses whose commits the store lacks.
-    pub lost: Vec<Witness>,
-    /// False if the commits may be those of a copy of the portal. They never close it then.
-    pub is_certain: bool,
+    /// The witnesses of the store's own commits that it lacks.
+    pub proven: Vec<Witness>,
+    /// The witnesses whose commits may be those of a copy of the portal. They never close it.
+    pub suspected: Vec<Witness>,
     /// Whether the store has nothing left.
     pub is_emptied: bool,
     /// Where the lost commits are.
@@ -79,11 +79,12 @@ impl Loss {
 
     /// Returns the verdict that follows from this one and `evidence`.
     #[must_use]
-    pub fn with(mut self, Evidence { lost, is_certain, is_emptied, file }: Evidence) -> Self {
-        for witness in lost {
-            self.is_closed |= is_certain && witness.class == Class::Access;
+    pub fn with(mut self, Evidence { proven, suspected, is_emptied, file }: Evidence) -> Self {
+        self.is_closed |= proven.iter().any(|witness| witness.class == Class::Access);
+        self.lost.extend(proven);
+        for witness in suspected {
             // A copy keeps making commits, and they are no further losses.
-            if is_certain || !self.has(witness.class) {
+            if !self.has(witness.class) {
                 self.lost.insert(witness);
             }
         }
