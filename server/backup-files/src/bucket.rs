@@ -30,7 +30,7 @@ const TIMEOUT: &str = "10 minutes";
 /// How long a backup or `postern doctor` waits for the list of the files.
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How many of the newest backups are compared with the store, and also how many journal files.
+/// How many of the newest backups are compared with the store, and at least how many journal files.
 const MAX_COMPARED: usize = 30;
 
 /// Environment variable naming a file that contains the AWS secret access key.
@@ -114,23 +114,28 @@ impl Bucket {
         dir: &Path,
         is_wanted: impl Fn(&str) -> bool,
     ) -> Result<Vec<&'a String>, BucketError> {
-        let (mut journals, mut backups): (Vec<_>, Vec<_>) =
+        let (journals, mut backups): (Vec<_>, Vec<_>) =
             remote.keys().rev().partition(|name| files::is_journal(Path::new(name)));
         backups.sort_by_key(|name| Reverse(files::number_in_name(name)));
-        for names in [&mut journals, &mut backups] {
-            names.truncate(MAX_COMPARED);
-            names.retain(|name| is_wanted(name) && dir.join(name).metadata().map_or(0, |it| it.len()) < remote[*name]);
-        }
+        backups.truncate(MAX_COMPARED);
+        let is_needed =
+            |name: &str| is_wanted(name) && dir.join(name).metadata().map_or(0, |it| it.len()) < remote[name];
 
         let mut names = Vec::new();
-        for name in journals {
+        let mut is_outside = false;
+        for (index, name) in journals.into_iter().enumerate().filter(|(_, name)| is_needed(name)) {
+            // A lost change can be followed by any number of files with nothing but bookkeeping.
+            if index >= MAX_COMPARED && !is_outside {
+                break;
+            }
             let end = remote[name].saturating_sub(MARK_LEN.into())..remote[name];
             let mark = self.store.get_range(&self.dir.clone().join(name.as_str()), end).await;
             let mark = mark.map_err(|error| BucketError::Download(name.clone(), error))?;
-            names.extend(parse_sync_mark(&mark).is_none_or(|end| !history.contains(end)).then_some(name));
+            is_outside = parse_sync_mark(&mark).is_none_or(|end| !history.contains(end));
+            names.extend(is_outside.then_some(name));
         }
         // A backup's name has the start of its checkpoint's id.
-        names.extend(backups.into_iter().filter(|name| !files::is_named_after(name, history)));
+        names.extend(backups.into_iter().filter(|name| is_needed(name) && !files::is_named_after(name, history)));
         Ok(names)
     }
 

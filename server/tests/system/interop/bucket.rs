@@ -162,8 +162,8 @@ async fn new_portal_that_cannot_list_its_bucket_makes_a_local_backup_and_still_n
     new.set("AWS_ENDPOINT_URL", &server);
     new.start_again();
     new.wait_for_line("an emptied store is not backed up");
-    let output = new.stop().join("\n");
-    assert!(output.contains("the store was emptied"), "{output}");
+    new.wait_for_any(&["the store was emptied"]);
+    new.stop();
     assert_eq!(list(), before, "the emptied store's files stay out of the bucket");
 }
 
@@ -270,6 +270,10 @@ fn bucket_alone_closes_a_portal_that_has_lost_access() {
     assert_eq!(redis.cli(&["save"]), "OK");
     succeed(&first, &["accounts", "disable", "leaver@example.org"]);
     first.stop();
+    // Each of these uploads a file with nothing but an audit event.
+    for _ in 0..31 {
+        succeed(&first, &["audit", "export"]);
+    }
     redis.stop();
     redis.start_again();
 
