@@ -3,10 +3,12 @@
 use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use postern_backup::Backups;
 use postern_core::engine::History;
 use tokio::task::spawn_blocking;
+use tokio::time::sleep;
 
 use super::catalog::BackupCatalog;
 use super::commits::HistoryCommits;
@@ -18,6 +20,9 @@ use super::replay::{Replay, ReplayError};
 
 /// The subdirectory to which backups and journal files are moved when an operator decides to give up their history.
 const ABANDONED_DIR: &str = "abandoned";
+
+/// How long an instance may take to notice that the store went back, and to close its journal file.
+const RELEASE_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Clone)]
 pub struct BackupDirectory {
@@ -102,9 +107,15 @@ impl BackupDirectory {
             return Ok(None);
         }
 
-        if let Some(path) = others.iter().find(|path| is_locked(path)) {
-            let problem = format!("another portal is writing {}; give each portal its own backup.dir", path.display());
-            return Err(io::Error::other(problem));
+        let deadline = Instant::now() + RELEASE_TIMEOUT;
+        while let Some(path) = others.iter().find(|path| is_locked(path)) {
+            if Instant::now() > deadline {
+                let file = path.display();
+                return Err(io::Error::other(format!(
+                    "another portal is writing {file}; give each portal its own backup.dir"
+                )));
+            }
+            sleep(RELEASE_TIMEOUT / 100).await;
         }
 
         let history = self.history().await?;

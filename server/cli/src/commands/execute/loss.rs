@@ -36,7 +36,8 @@ async fn abandon_other_histories(services: &CommandServices) -> Reply {
                 lines.push(format!("The backup and journal files of other histories are now in {}.", target.display()));
             }
             Err(error) => {
-                return Reply::Failed(Failure(format!("cannot move files in {}: {error}", directory.path.display())));
+                lines.push(format!("The files in {} cannot be moved: {error}", directory.path.display()));
+                return Reply::Failed(Failure(lines.join("\n")));
             }
         }
     }
