@@ -13,6 +13,7 @@ pub(super) const FENCED: &str = "it was upgraded, moved or replaced, so this pro
 pub(super) const TIMED_OUT: &str = "Redis does not answer in time";
 pub(super) const CHECK_REPLICAS: &str = "check the replicas of Redis. If you have removed them for good, set \
     min-replicas-to-write to 0 in Redis, and start Postern once with redis.wait_replicas = 0";
+const FULL: &str = "Redis has reached its maxmemory; raise that setting in Redis";
 const CONNECTION_FAILED: &str = "the connection to Redis failed";
 const CHECK_CREDENTIALS: &str = "check the user and password in redis.url";
 const UNTRUSTED: &str = "the certificate of Redis is not from a trusted CA; set redis.ca_file to that CA's certificate";
@@ -96,7 +97,7 @@ pub(super) fn to_store_error(error: Error) -> StoreError {
     match error.details() {
         _ if codec::is_corruption(&error) => codec::corrupt("value"),
         details if details.starts_with("FENCED") => StoreError::WrongState(FENCED.to_owned()),
-        details if details.contains("OOM command") => StoreError::Full(describe(&error)),
+        details if details.contains("OOM command") => StoreError::Full(FULL.to_owned()),
         _ if is_outage(&error) => StoreError::Unavailable(describe(&error)),
         _ => StoreError::Unusable(describe(&error)),
     }

@@ -165,20 +165,25 @@ impl Action {
         self.name().split('.').next().unwrap_or_default()
     }
 
-    /// Returns whether the action takes access away, so that it must succeed in a full store.
+    /// Returns whether the action can take access away, so that it must succeed in a full store.
     pub const fn is_revocation(self) -> bool {
         matches!(
             self,
             Self::AccountDeleted
                 | Self::AccountDisabled
                 | Self::AccountReported
+                | Self::AddressChanged
                 | Self::AdminTokenRevoked
                 | Self::ApiKeyDeleted
                 | Self::ApiKeyDisabled
+                | Self::ApiKeyEmailCodesChanged
+                | Self::ApiKeyRotated
                 | Self::ApiKeySuspended
                 | Self::AppPasswordRemoved
+                | Self::ApplicationChanged
                 | Self::ApplicationRemoved
                 | Self::ApplicationSecretRemoved
+                | Self::EndDateChanged
                 | Self::FactorRemoved
                 | Self::FactorsReset
                 | Self::GroupDeleted
