@@ -83,7 +83,7 @@ impl Failure {
     /// Adds a hint to an "invalid request" error: the command and the running portal are probably different versions.
     /// Both sides call this, because whichever is older may not have the hint yet.
     pub(crate) fn with_version_hint(self) -> Self {
-        const HINT: &str = "the command and the running portal may be different versions; restart the portal";
+        const HINT: &str = "the command and the running portal may be different versions; stop or restart the portal";
 
         let needs_hint = self.0.starts_with("invalid request") && !self.0.ends_with(HINT);
         if needs_hint { Self(format!("{self}; {HINT}")) } else { self }

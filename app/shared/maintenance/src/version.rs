@@ -51,8 +51,8 @@ pub enum OpenError {
     #[error("the store has data, but its {0} is missing: restore it from a backup")]
     IdentityLost(String),
     #[error(
-        "the store is empty, but was in use before (store identity {0}): restore it from a backup, or check that \
-         data_dir or redis.url points to the right store"
+        "the store is empty, but was in use before (store identity {0}): restore it with `postern restore BACKUP_DIR \
+         --replace`, or check that data_dir or redis.url points to the right store"
     )]
     StoreEmptied(String),
     #[error("the store's identity has changed (found {found}, expected {expected})")]

@@ -12,7 +12,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
 use postern_backup::{OfflineBackup, RestorePlan, RestoreReport, Restorer, Snapshot, Values, undo_move};
 use postern_backup_files::{is_journal, list_backups, parent_dir, write_offline_backup};
-use postern_config::{Config, ConfigSources, HAS_ORGANISATION, NEEDS_ORGANISATION};
+use postern_config::{Config, ConfigSources, HAS_ORGANISATION, MasterKeys, NEEDS_ORGANISATION};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Store};
 use postern_core::seal::MasterBytes;
@@ -230,10 +230,10 @@ impl Restore<'_> {
         }
         if has_own_changes && !self.args.discard_newer {
             bail!(
-                "that store has data, but does not continue this backup: it belongs to another portal or to a later \
-                 version of Postern, or was rolled back or emptied. Nothing was changed. To restore anyway, add \
-                 --discard-newer. The restore then saves that store and discards its changes, including those to \
-                 vaults and to the MFA API's users",
+                "that store has data, but does not continue this backup: it was changed or upgraded after it went back \
+                 or was emptied, or it belongs to another portal or to a later version of Postern. Nothing was changed. \
+                 To restore anyway, add --discard-newer. The restore then saves that store and discards its changes, \
+                 including those to vaults and to the MFA API's users. To leave the store alone, use --copy-to FOLDER",
             );
         }
 
@@ -356,6 +356,7 @@ impl Restore<'_> {
     fn staging_config(&self) -> Config {
         let mut config = self.config.clone();
         config.data_dir.push(STAGING_DIR);
+        config.master_keys = MasterKeys::Configured(self.master_keys.clone());
         config
     }
 

@@ -14,7 +14,9 @@ use crate::error::Result;
 /// The only advice on the append-only file. Its order matters.
 pub(super) const CURE: &str = "Run `redis-cli config set appendonly yes` and `redis-cli config set appendfsync always`, \
     wait until `redis-cli info persistence` shows no rewrite in progress or scheduled, and then run `redis-cli config \
-    rewrite`. Do that on every node. Editing redis.conf and restarting instead would empty Redis. If your provider \
+    rewrite`. If Redis has no configuration file, add both settings to the command that starts it instead of that last \
+    step. Do that on every node. Editing redis.conf and restarting first would empty Redis. But if Redis has come up \
+    empty beside an earlier append-only file, only restart it with `--appendonly yes`. If your provider \
     forbids these commands and keeps the data in another way, set redis.durable = true";
 
 pub(super) const NO_FILE: &str =
