@@ -167,7 +167,8 @@ mod tests {
         let mut bytes =
             [&b"postern journal 3\n"[..], &[0; 8], &frame(&encode(&History::default().checkpoints))].concat();
         for (number, at) in (first..).zip(days) {
-            bytes.extend(frame(&encode(&Entry::new(day(*at), number, Vec::new()))));
+            let deletion = Change::Deleted(Key::new("a", "record"));
+            bytes.extend(frame(&encode(&Entry::new(day(*at), number, vec![deletion]))));
             bytes.extend(frame(&[0; 77]));
         }
         std::fs::write(dir.join(format!("postern-{first:x}.journal")), bytes).expect("a file");

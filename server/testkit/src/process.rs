@@ -10,7 +10,7 @@ use std::sync::mpsc::{Receiver, channel};
 use postern_admin::checks::CheckReport;
 use postern_config::{Config, ConfigSources};
 use postern_core::port::Store;
-use postern_store::{EmbeddedStore, RedisSettings, StoreConfig};
+use postern_store::{RedisSettings, StoreConfig};
 pub use postern_testing::redis::send_signal;
 use tempfile::TempDir;
 
@@ -194,15 +194,12 @@ impl Process {
 
     /// Opens the store of the process. An embedded store can be opened only while the process is not running.
     pub async fn store(&self) -> Arc<dyn Store> {
-        match self.settings.iter().find(|(name, url)| name == "POSTERN_REDIS_URL" && !url.is_empty()) {
-            Some((_, url)) => {
-                let url = url.clone().into();
-                let redis = &RedisSettings::default();
-                let config = StoreConfig { data_dir: self.data_dir(), redis_url: Some(&url), redis };
-                config.open().await.expect("a connection").store()
-            }
-            None => Arc::new(EmbeddedStore::open(self.data_dir()).expect("a store")),
-        }
+        let url = self.settings.iter().find(|(name, url)| name == "POSTERN_REDIS_URL" && !url.is_empty());
+        let (url, redis) = (url.map(|(_, url)| url.clone().into()), &RedisSettings::default());
+        let config = StoreConfig { data_dir: self.data_dir(), redis_url: url.as_ref(), redis };
+        let store = config.open().await.expect("a store");
+        store.set_classifier(postern_maintenance::class_of);
+        store.store()
     }
 
     pub fn data_dir(&self) -> &Path {

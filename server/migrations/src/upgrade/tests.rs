@@ -46,7 +46,9 @@ async fn outdated() -> Arc<MemoryStore> {
 }
 
 async fn find(store: &Arc<MemoryStore>, now: Timestamp) -> Result<Upgrade> {
-    Ok(Upgrade::find_in(store.clone(), None, test_context(now)).await?)
+    let context = test_context(now);
+    Facts::read(&**store, now).await?.open_identity(Some(&context.sealer))?;
+    Ok(Upgrade::find_in(store.clone(), None, context).await?)
 }
 
 async fn upgrade(store: &Arc<MemoryStore>, now: Timestamp) -> Result<()> {

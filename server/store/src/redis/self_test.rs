@@ -225,6 +225,8 @@ impl SelfTest {
         store.enqueue(NewJob { lane, value: VALUE.to_vec(), due: *now, expires_at: *now + TTL }, *now).await?;
         verify("the job queue", store.poll(key, index, *now).await?.due_lanes == [lane])?;
 
+        verify("a list of jobs", store.jobs(lane, 0).await?.is_some_and(|jobs| jobs.len() == 1))?;
+
         let job = store.lease(lane, *now + TTL, *now).await?.ok_or_else(|| wrong_result("a job"))?;
         store.postpone(job.id, *now).await?;
         store.finish(job.id).await?;

@@ -232,7 +232,9 @@ mod slow {
 
     #[tokio::test]
     async fn machine_that_was_started_before_the_restore_gets_the_real_portal_and_backs_it_up() {
-        let (old, dir) = with_directory(Postern::embedded().await).await;
+        let mut old = Postern::without_store().running();
+        old.process.stop();
+        let (old, dir) = with_directory(old).await;
         let real = back_up(&old, dir.path());
         let mut new = Postern::without_store();
         new.process.set("POSTERN_BACKUP_DIR", dir.path().to_str().expect("a path"));
@@ -264,6 +266,8 @@ mod slow {
         assert_eq!(restore(&postern, &earlier, &["--replace", "--discard-newer", "--at", &at]).0, 0);
 
         start_and_await_backup(&mut postern);
+        let report = format!("{:?}", postern.process.doctor());
+        assert!(report.contains("has changes that a restore has undone"), "{report}");
         assert_eq!(postern.run(&["accept-loss"], &[], &[]).0, 0);
         let (status, output) = restore(&postern, dir.path(), &["--check"]);
         assert!(status == 0 && output.contains("-n4.backup") && output.contains("Accounts: 1."), "{output}");

@@ -8,7 +8,7 @@ const PAGE_BYTES: usize = 4096;
 
 /// Sets the running portal's soft file size limit. At zero, all its writes fail.
 #[cfg(target_os = "linux")]
-fn limit_file_size(postern: &Postern, limit: &str) {
+pub fn limit_file_size(postern: &Postern, limit: &str) {
     let args = [format!("--pid={}", postern.process.pid()), format!("--fsize={limit}:")];
     assert!(std::process::Command::new("prlimit").args(args).status().expect("util-linux is installed").success());
 }

@@ -157,6 +157,25 @@ async fn instance_that_falls_behind_the_bound_makes_an_extra_backup() {
     assert_restores(&postern, &[], &json!({ ADA: "disabled" }));
 }
 
+#[cfg(target_os = "linux")]
+#[tokio::test]
+async fn change_that_a_full_disk_keeps_from_the_journal_turns_doctor_red_until_a_backup_has_it() {
+    use crate::cli::disk::limit_file_size;
+
+    let mut postern = portal(Postern::redis()).await;
+    start_and_await_backup(&mut postern);
+
+    limit_file_size(&postern, "0");
+    postern.accounts(&["disable", ADA]).expect("Redis has room");
+    block_until(|| postern.process.doctor().has_problem(Check::Backup));
+
+    limit_file_size(&postern, "unlimited");
+    run(&postern, &["accounts", "invite", BEN]);
+    block_until(|| !postern.process.doctor().has_problem(Check::Backup));
+    postern.process.stop();
+    assert_restores(&postern, &[], &json!({ ADA: "disabled", BEN: "invited" }));
+}
+
 #[tokio::test]
 async fn commits_that_reuse_lost_numbers_are_another_history() {
     let mut postern = portal(Postern::redis()).await;

@@ -66,6 +66,14 @@ async fn move_that_is_undone_leaves_them_in_the_old_store() {
         move_portal(&from, &Postern::without_store());
         assert_eq!(from.run(&["restore", "--undo-move"], &[], &[]).0, 0);
 
+        let store = from.process.store().await;
+        for (id, job) in store.jobs(Lane::Notification, 0).await.expect("a store").expect("an alert") {
+            assert!(job.due > SystemClock.now(), "the backup has changed the time of the retry");
+            let due = SystemClock.now();
+            store.enqueue(NewJob { due, ..job }, due).await.expect("a store");
+            store.finish(id).await.expect("a store");
+        }
+        drop(store);
         assert_alert_and_logout_are_left(from).await;
     }
 }

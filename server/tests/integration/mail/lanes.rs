@@ -140,11 +140,17 @@ async fn code_that_waits_for_its_service_stays_leased_until_the_worker_stops() {
 }
 
 /// Returns the subject of the email that starts next, when one of `workers` busy workers becomes free.
-async fn next_subject(store: &Arc<MemoryStore>, clock: &Arc<ManualClock>, workers: usize) -> String {
+async fn next_subject(
+    store: &Arc<MemoryStore>,
+    clock: &Arc<ManualClock>,
+    workers: usize,
+    meanwhile: impl Future,
+) -> String {
     let mailer = BlockingMailer::new();
     let options = QueueOptions { grace: Duration::ZERO, ..OPTIONS };
     let worker = Worker::with_options(store, mailer.clone(), clock, options);
     mailer.wait_for_started(workers).await;
+    meanwhile.await;
     // The worker leases one waiting code in each round.
     for _ in 0..4 {
         worker.wait_for_rounds().await;
@@ -168,7 +174,7 @@ async fn retry_of_an_old_code_does_not_overtake_a_new_code_of_the_same_service()
     }
     clock.advance(Duration::from_secs(1));
 
-    assert_eq!(next_subject(&store, &clock, 6).await, "new");
+    assert_eq!(next_subject(&store, &clock, 6, async {}).await, "new");
 }
 
 #[tokio::test]
@@ -193,14 +199,17 @@ async fn code_of_a_quiet_service_overtakes_the_backlog_of_a_busy_one() {
 async fn free_worker_goes_to_a_third_service_if_two_have_occupied_all_workers() {
     let store = Arc::new(MemoryStore::default());
     let clock = Arc::new(ManualClock::default());
-    for (id, subject) in [(1, "shop"), (2, "bank")].repeat(6).into_iter().chain([(3, "library")]) {
+    let enqueue_for = async |id: u8, subject: &str| {
         let (scope, uuid) = (ApiKeyId::from([id; 16]), SubjectId::from([id; 16]));
         let request = ServiceRequest { api_key: scope, scope, uuid, number: 1, request_id: None };
         let email = Email { service_request: Some(Box::new(request)), ..email_with_subject(subject, &clock) };
         enqueue_in(&*store, Lane::Service, &email, &clock).await;
+    };
+    for (id, subject) in [(1, "shop"), (2, "bank")].repeat(6) {
+        enqueue_for(id, subject).await;
     }
 
-    assert_eq!(next_subject(&store, &clock, 8).await, "library");
+    assert_eq!(next_subject(&store, &clock, 8, enqueue_for(3, "library")).await, "library");
 }
 
 #[tokio::test]

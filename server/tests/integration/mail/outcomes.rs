@@ -1,7 +1,7 @@
 //! What `doctor`, the metrics, `/readyz` and a service see when the real binary's mail server fails.
 
 use postern_admin::checks::Check;
-use postern_core::port::Clock as _;
+use postern_core::port::{Clock as _, Lane};
 use postern_platform::SystemClock;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -197,6 +197,12 @@ async fn retry_of_a_quiet_service_overtakes_the_backlog_of_a_busy_one() {
 
     portal.occupy_all_workers(&mail).await;
     portal.advance(1);
+    let store = portal.process.store().await;
+    until("the instance has noticed that the retry is due", async || {
+        let jobs = store.jobs(Lane::Service, 0).await.expect("a store").expect("a backlog");
+        jobs.iter().all(|(_, job)| job.due.unix_secs() > portal.now)
+    })
+    .await;
 
     assert!(portal.is_among_next_eight(&mail, READER).await);
 }

@@ -84,8 +84,8 @@ impl Contents {
 
         for lane in Lane::iter() {
             let mut jobs = Vec::new();
-            while let Some(job) = store.lease(lane, now, now).await.expect("a store") {
-                store.finish(job.id).await.expect("a store");
+            for (id, job) in store.jobs(lane, 0).await.expect("a store").unwrap_or_default() {
+                store.finish(id).await.expect("a store");
                 jobs.push((job.expires_at, job.value.len()));
             }
             jobs.sort();

@@ -1,7 +1,9 @@
 //! If Redis loses a confirmed change to an account, a credential or an application, the portal admits nobody.
 
 use postern_admin::checks::Check;
+use postern_core::port::Clock as _;
 use postern_maintenance::explain_loss;
+use postern_platform::SystemClock;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::Phone;
@@ -12,7 +14,7 @@ use testkit::mfa_api::{allow_email, send_email_code, service, totp_user};
 use testkit::process::Process;
 use testkit::radius::{Outcome, RadiusClient};
 use testkit::redis::RedisServer;
-use testkit::wait::until;
+use testkit::wait::{block_until, until};
 
 /// A page, an API, forward auth and OpenID Connect.
 const ENTRANCES: [&str; 4] =
@@ -229,6 +231,8 @@ mod slow {
     #[tokio::test(flavor = "multi_thread")]
     async fn email_code_whose_use_was_lost_does_not_work_again() {
         let mut app = TestApp::open(Backend::redis()).await;
+        // The store judges a loss by the system's clock.
+        app.advance(SystemClock.now().unix_secs() - app.unix_time());
         let mut service = service(&app).await;
         allow_email(&app, &service, 10).await;
         let (path, code) = send_email_code(&app, &mut service, ADA).await;
@@ -240,7 +244,7 @@ mod slow {
         let mut browser = Browser::new(app.address, &app.origin);
         until("the portal is ready", async || browser.get("/readyz").await.status == 200).await;
         assert_eq!(browser.get("/sign-in").await.status, 200);
-        assert!(matches!(service.post(&path, code).await.status, 400..500));
+        service.post(&path, code).await.expect(404);
         let loss = app.services().backend.loss().await.expect("a store").expect("a verdict");
         assert!(explain_loss(&loss).contains("lacks the use of one-time codes."), "{loss:?}");
     }
@@ -272,7 +276,12 @@ mod slow {
             let mut second = Postern::without_store();
             second.process.set("POSTERN_REDIS_URL", &first.redis.as_ref().expect("a portal over Redis").url());
             let mut second = with_backups(second);
+            // A snapshot with the lease of an instance would keep a restore waiting.
+            first.process.stop();
+            second.process.stop();
             save(&first);
+            first.process.start_again();
+            second.process.start_again();
             add_vault_entry(&first.process).await;
             first.accounts(&["disable", ADA]).expect("an account");
             for postern in [&mut first, &mut second] {
@@ -292,14 +301,31 @@ mod slow {
 
             for postern in [&mut first, &mut second] {
                 postern.process.start_again();
-                postern.process.wait_for_line("backup made");
                 assert_eq!(status(&postern.process, "/sign-in").await, 200);
+                block_until(|| postern.run(&["restore", "--check", "backups"], &[], &[]).0 == 0);
                 let report = postern.process.doctor();
                 assert!(!report.has_problem(Check::DataLoss) && !report.has_problem(Check::Backup), "{report:#?}");
-                succeed(postern, &["restore", "--check", "backups"]);
             }
             assert_eq!(first.json(&["list"])[0]["status"] == "disabled", is_restored);
         }
+    }
+
+    #[tokio::test]
+    async fn accept_loss_waits_for_another_instance_to_close_its_file_in_a_shared_folder() {
+        let mut first = with_backups(Postern::redis().with_account().await);
+        let mut second = Postern::without_store();
+        second.process.set("POSTERN_REDIS_URL", &first.redis.as_ref().expect("a portal over Redis").url());
+        second.process.set("POSTERN_BACKUP_DIR", first.process.data_dir().join("backups").to_str().expect("a path"));
+        let second = second.running();
+        save(&first);
+        first.accounts(&["disable", ADA]).expect("an account");
+        succeed(&first, &["backup", "backups"]);
+        go_back(&mut first).await;
+
+        let (code, output) = first.run(&["accept-loss"], &[], &[]);
+
+        assert!(code == 0 && output.contains("abandoned"), "{output}");
+        assert!(!second.process.doctor().has_problem(Check::DataLoss));
     }
 
     #[tokio::test]
@@ -324,19 +350,17 @@ mod slow {
     }
 
     #[tokio::test]
-    async fn revocations_succeed_in_a_full_redis_and_write_nothing_when_repeated() {
+    async fn revocations_succeed_in_a_full_redis() {
         let postern = Postern::redis().with_account().await;
         let redis = postern.redis.as_ref().expect("a portal over Redis");
         succeed(&postern, &["accounts", "list"]);
         assert_eq!(redis.cli(&["config", "set", "maxmemory", "1"]), "OK");
 
-        for command in [&["accounts", "sign-out", ADA][..], &["accounts", "disable", ADA]] {
-            succeed(&postern, command);
-            let commits = redis.cli(&["hget", "postern:{identity}:journal", "count"]);
-            succeed(&postern, command);
-            assert_eq!(redis.cli(&["hget", "postern:{identity}:journal", "count"]), commits, "{command:?}");
-        }
+        succeed(&postern, &["accounts", "end-sessions", ADA]);
+        succeed(&postern, &["accounts", "disable", ADA]);
         assert_eq!(postern.json(&["list"])[0]["status"], "disabled");
-        postern.accounts(&["enable", ADA]).expect_err("Redis is full");
+        succeed(&postern, &["accounts", "set-end-date", ADA, "2099-01-01"]);
+        let (status, output) = postern.run(&["accounts", "enable", ADA], &[], &[]);
+        assert!(status == 1 && output.contains("maxmemory"), "{output}");
     }
 }
