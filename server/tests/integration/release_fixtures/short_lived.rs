@@ -28,7 +28,11 @@ pub async fn verify(portal: &Installation, fixture: &Fixture) {
     if let Some(quorum) = &organisation.quorum {
         verify_quorum(portal, quorum).await;
     }
-    if let Some(address) = &organisation.queued_email {
+}
+
+/// Waits for the email that was queued, once the time of its next attempt has come.
+pub async fn verify_queue(portal: &Installation, fixture: &Fixture) {
+    if let Some(address) = &fixture.manifest.organisation.queued_email {
         let has_arrived = async || portal.mail.received().iter().any(|email| email.to.contains(address));
         wait::until("the queued email", has_arrived).await;
     }

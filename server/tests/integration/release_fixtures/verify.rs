@@ -37,6 +37,9 @@ pub async fn verify(mut portal: Installation, fixture: &Fixture, source: Source)
 
     // Codes from around the time of a restore are rejected.
     portal.advance(5 * 60);
+    if source == Source::Store {
+        short_lived::verify_queue(&portal, fixture).await;
+    }
     revocations::verify(&portal, manifest).await;
     // An address gets no second code so soon after the first.
     portal.advance(60);
