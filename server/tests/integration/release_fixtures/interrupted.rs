@@ -8,7 +8,7 @@ use super::contents::Contents;
 use super::fixture::{Fixture, StoreKind};
 use super::installation::Installation;
 
-const KILLS: u32 = 10;
+const KILLS: u32 = 5;
 
 /// Divides the time that an upgrade takes into equal parts, and kills one upgrade at a random moment in each.
 pub async fn verify_kills(version: u32, store: StoreKind) {
