@@ -17,14 +17,13 @@ import { check, fieldsOf, isUri } from "../vault/otpauth.js";
  * @returns {Secret}
  */
 export function readSecret(text) {
-  const { period, ...fields } = isUri(text) ? fieldsOf(text) : { secret: text, period: "" };
-  const { type, secret, algorithm, digits } = check(fields);
-  if (type === "hotp") throw new InputError("counter");
+  const otp = check(isUri(text) ? fieldsOf(text) : { secret: text });
+  if (otp.type === "hotp") throw new InputError("counter");
+  const { type, secret, algorithm, digits, period } = otp;
   if (type === "steam") throw new InputError("type");
   if (digits > 8) throw new InputError("digits");
   const key = base32.decode(secret) ?? new Uint8Array();
   if (key.length < 10 || key.length > 128) throw new InputError("length");
-  const seconds = Number(period || 30);
-  if (!Number.isInteger(seconds) || seconds < 15 || seconds > 255) throw new InputError("period");
-  return { key, algorithm, digits, period: seconds };
+  if (period < 15 || period > 255) throw new InputError("period");
+  return { key, algorithm, digits, period };
 }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { readSecret } from "../quorum/secret.js";
 import { check, format, parse } from "../vault/otpauth.js";
 import { errorCode } from "./error-code.js";
 
@@ -53,16 +54,21 @@ test("valid URIs parse completely, and errors name the invalid part", () => {
 });
 
 test("Steam URIs parse in every notation, unlike on the server", () => {
-  const steam = [
-    ...refused.filter(isSteam),
-    { uri: "steam://JBSWY3DPEHPK3PXP" },
-    { uri: "otpauth://totp/Steam:ada?secret=JBSWY3DPEHPK3PXP&issuer=Steam" },
-  ];
+  const steam = [...refused.filter(isSteam), { uri: "steam://JBSWY3DPEHPK3PXP" }];
 
   assert.equal(steam.length, 7);
   for (const { uri } of steam) {
     const { type, digits, secret } = parse(uri);
     assert.deepEqual({ type, digits, secret }, { type: "steam", digits: 5, secret: "JBSWY3DPEHPK3PXP" }, uri);
+  }
+});
+
+test("secret that a quorum cannot split is refused for the same reason as on the server", () => {
+  const reasons = { scheme: "malformed", secret: "malformed", migration: "export", account: "name" };
+
+  for (const { text, reason } of table["refused shared secrets"]) {
+    const code = errorCode(() => readSecret(text));
+    assert.equal(reasons[code] ?? code, reason.toLowerCase(), text);
   }
 });
 

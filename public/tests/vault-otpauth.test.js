@@ -207,6 +207,18 @@ test("each entry of an export is validated separately", () => {
   assert.deepEqual(refusals, refused);
 });
 
+test("export keeps all of a label that does not repeat its issuer", () => {
+  for (const [label, issuer, account] of [
+    ["Slack (Choir):ada@example.org", "Slack", "Slack (Choir):ada@example.org"],
+    ["ada@example.org:8443", "Cloud", "ada@example.org:8443"],
+    ["Work: admin", "Synology", "Work: admin"],
+    ["Club: Berlin:ada", "Club: Berlin", "ada"],
+  ]) {
+    const text = exported([...bytesField(1, "Hello!"), ...bytesField(2, label), ...bytesField(3, issuer)]);
+    assert.deepEqual(read({ text }).items, [{ ...DEFAULTS, secret: "JBSWY3DPEE", issuer, account }]);
+  }
+});
+
 test("multi-part export reports its missing parts", () => {
   const part = (/** @type {number} */ index, /** @type {number} */ id) => {
     const entry = bytesField(1, [...bytesField(1, `Hello${index}`), ...varintField(6, 2)]);

@@ -5,6 +5,7 @@
  */
 import * as base32 from "./base32.js";
 import { InputError } from "./error.js";
+import { namesOfLabel } from "./label.js";
 
 /**
  * @typedef {import("./otp.js").Fields} Fields
@@ -39,13 +40,9 @@ export function parseExport(uri) {
 function fieldsOf(entry) {
   if (typeof entry === "number") throw new InputError("migration");
   const found = new Map(fields(entry));
-  const issuer = text(found.get(3));
-  const name = text(found.get(2));
-  const [before = "", ...after] = name.split(":");
   return {
     type: TYPES[Number(found.get(6) ?? 0)] ?? "unknown",
-    issuer: issuer || (after.length > 0 ? before : ""),
-    account: after.length > 0 ? after.join(":") : name,
+    ...namesOfLabel(text(found.get(2)).split(":"), text(found.get(3))),
     secret: base32.encode(bytes(found.get(1))),
     algorithm: ALGORITHMS[Number(found.get(4) ?? 0)] ?? "unknown",
     digits: DIGITS[Number(found.get(5) ?? 0)] ?? "unknown",

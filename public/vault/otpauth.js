@@ -4,6 +4,7 @@
  * Format". Reading tolerates common deviations; writing gives the same result as the portal's own pages.
  */
 import { InputError } from "./error.js";
+import { namesOfLabel } from "./label.js";
 import { SHARE, annotations, check, withoutInvisible } from "./otp.js";
 
 export { check };
@@ -57,15 +58,14 @@ export function fieldsOf(uri) {
   const [, type = "", label = "", query = ""] = found;
   if (isQuotedPrintable(query)) throw new InputError("secret");
   const params = parameters(query);
-  const named = split(label);
-  const issuer = params.get("issuer") || named.issuer;
+  const { issuer, account } = namesOfLabel(split(label), params.get("issuer") ?? "");
   const counter = params.get("counter") || "0";
   const display = displayOf(params.get("codedisplay"));
   return {
     ...Object.fromEntries(params),
     type: typeOf(type, issuer, params),
-    ...named,
     issuer,
+    account,
     counter,
     ...annotations(display ?? {}),
   };
@@ -156,8 +156,7 @@ function parameters(query) {
  */
 function split(label) {
   const colon = /:/u.exec(label) ?? /%3a/iu.exec(label);
-  if (!colon) return { issuer: "", account: decode(label) };
-  return { issuer: decode(label.slice(0, colon.index)), account: decode(label.slice(colon.index + colon[0].length)) };
+  return (colon ? [label.slice(0, colon.index), label.slice(colon.index + colon[0].length)] : [label]).map(decode);
 }
 
 /** @param {string} text */

@@ -4,6 +4,7 @@ use data_encoding::BASE32_NOPAD;
 use postern_core::factor::oath::{Algorithm, OathKey};
 use postern_core::factor::otpauth::{Provisioning, label_name};
 use postern_core::factor::setup_key::{MovingFactor, SetupError, SetupKey, read_key};
+use postern_core::factor::shared_secret::{SecretError, SharedSecret};
 use postern_core::factor::{hotp, totp};
 use postern_core::model::Secret;
 use proptest::prelude::*;
@@ -24,6 +25,8 @@ struct Table {
     accepted_uris: Vec<Example>,
     #[serde(rename = "refused uris")]
     refused_uris: Vec<RefusedUri>,
+    #[serde(rename = "refused shared secrets")]
+    refused_shared_secrets: Vec<RefusedSharedSecret>,
     #[serde(rename = "written uris")]
     written_uris: Vec<Example>,
 }
@@ -38,6 +41,12 @@ struct AcceptedKey {
 struct RefusedUri {
     uri: String,
     reason: String,
+}
+
+#[derive(Deserialize)]
+struct RefusedSharedSecret {
+    text: String,
+    reason: SecretError,
 }
 
 /// An `otpauth:` URI and the values that parsing it must give. A value that the example omits is expected to have its
@@ -135,6 +144,13 @@ fn valid_uris_parse_and_invalid_uris_name_the_bad_field() {
 
     for RefusedUri { uri, reason: expected } in table.refused_uris {
         assert_eq!(SetupKey::parse(&uri).map(drop).map_err(reason), Err(expected.as_str()), "{uri}");
+    }
+}
+
+#[test]
+fn secret_that_cannot_be_shared_is_refused_with_the_reason() {
+    for RefusedSharedSecret { text, reason } in table().refused_shared_secrets {
+        assert_eq!(text.parse::<SharedSecret>().map(drop), Err(reason), "{text}");
     }
 }
 

@@ -130,19 +130,27 @@ impl SetupKey {
     fn from_uri(uri: &str) -> Result<Self, SetupError> {
         let rest =
             uri.get("otpauth://".len()..).filter(|_| starts_with(uri, "otpauth://")).ok_or(SetupError::Scheme)?;
+        // The settings of a second link would be applied to the key of the first.
+        if Zeroizing::new(rest.to_ascii_lowercase()).contains("otpauth://") {
+            return Err(SetupError::Scheme);
+        }
         // Some apps do not encode `#` in names. So a `#` is treated as the start of a URL fragment only if no parameter
         // follows it.
         let rest = rest.rsplit_once('#').filter(|(_, end)| !end.contains(['?', '&'])).map_or(rest, |(rest, _)| rest);
         let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (kind, label) = path.split_once('/').unwrap_or((path, ""));
+        if is_quoted_printable(query) {
+            return Err(SetupError::Secret);
+        }
         let params = Parameters::read(query);
+        let (issuer, account) = read_label(label, params.get("issuer"));
+
         // Steam's codes consist of letters and are computed differently.
-        if !params.get("encoder").is_empty() || params.0.iter().any(|(name, _)| name == "steam") {
+        let is_steam = issuer.eq_ignore_ascii_case("steam") && params.get("digits").is_empty();
+        if is_steam || !params.get("encoder").is_empty() || params.0.iter().any(|(name, _)| name == "steam") {
             return Err(SetupError::Type);
         }
 
-        let (issuer, account) = split_label(label);
-        let issuer = Some(params.get("issuer")).filter(|issuer| !issuer.is_empty()).map_or(issuer, str::to_owned);
         let is_totp = match kind.to_ascii_lowercase().as_str() {
             "totp" => true,
             "hotp" => false,
@@ -192,7 +200,7 @@ fn read_algorithm(text: &str) -> Result<Algorithm, SetupError> {
     }
     let upper = text.to_ascii_uppercase();
     let name = upper.strip_prefix("HMAC").map_or(upper.as_str(), |rest| rest.strip_prefix('-').unwrap_or(rest));
-    Algorithm::from_name(&name.replacen('-', "", 1)).ok_or(SetupError::Algorithm)
+    Algorithm::from_name(&name.trim_start_matches("ALGORITHM.").replacen('-', "", 1)).ok_or(SetupError::Algorithm)
 }
 
 /// Parses an integer in `min..=max`. Returns `default` for empty input and `None` for invalid input.
@@ -204,13 +212,32 @@ fn parse_number(text: &str, default: u64, (min, max): (u64, u64)) -> Option<u64>
     text.parse().ok().filter(|number| is_decimal && (min..=max).contains(number))
 }
 
-/// Splits a label into issuer and account at the first colon. If there is none, splits at the first encoded colon.
-fn split_label(label: &str) -> (String, String) {
+/// Returns whether a query was copied from the source of an email, where `=` is written as `=3D` (RFC 2045 §6.7). A real
+/// key can start with `3D` too, so a second sign is needed: another `=3D`, or a usual length without those characters.
+fn is_quoted_printable(query: &str) -> bool {
+    query.split_once("secret=3D").is_some_and(|(before, after)| {
+        let length = after.bytes().take_while(u8::is_ascii_alphanumeric).count();
+        before.contains("=3D") || after.contains("=3D") || length.is_multiple_of(16)
+    })
+}
+
+/// Returns the issuer and the account. Without an `issuer`, the label is split at its first colon or, if there is none,
+/// at its first encoded colon. Otherwise the account is the whole label, less a prefix that only repeats the issuer.
+fn read_label(label: &str, issuer: &str) -> (String, String) {
     let encoded = || label.to_ascii_lowercase().find("%3a").map(|index| (&label[..index], &label[index + 3..]));
-    match label.split_once(':').or_else(encoded) {
-        Some((issuer, account)) => (percent_decoded(issuer), percent_decoded(account)),
-        None => (String::new(), percent_decoded(label)),
+    let Some((prefix, rest)) = label.split_once(':').or_else(encoded) else {
+        return (issuer.to_owned(), percent_decoded(label));
+    };
+    let (prefix, rest) = (percent_decoded(prefix), percent_decoded(rest));
+    if issuer.is_empty() {
+        return (prefix, rest);
     }
+
+    let whole = format!("{prefix}:{rest}");
+    let plain = |name: &str| name.replace('+', " ").trim().to_lowercase();
+    let colon = whole.match_indices(':').find(|(index, _)| plain(&whole[..*index]) == plain(issuer));
+    let account = colon.map_or_else(|| whole.trim_start_matches(':'), |(index, _)| &whole[index + 1..]);
+    (issuer.to_owned(), account.to_owned())
 }
 
 /// Decodes a percent-encoded text, or returns it unchanged if it is not percent-encoded UTF-8.

@@ -151,29 +151,6 @@ mod tests {
     }
 
     #[test]
-    fn parse_error_says_why_a_totp_secret_is_invalid() {
-        for (text, error) in [
-            ("", SecretError::Malformed),
-            ("GEZDGNBV", SecretError::Length),
-            ("not base32!", SecretError::Malformed),
-            ("otpauth://hotp/A?secret=GEZDGNBVGY3TQOJQ&counter=0", SecretError::Counter),
-            ("otpauth://totp/A", SecretError::Malformed),
-            ("otpauth://", SecretError::Type),
-            ("otpauth:totp/A", SecretError::Malformed),
-            ("otpauth-migration://offline?data=CjEKCkhlbGxvId6tvu8", SecretError::Export),
-            ("otpauth://totp/Steam:A?secret=GEZDGNBVGY3TQOJQ&encoder=steam", SecretError::Type),
-            ("otpauth://steam/A?secret=GEZDGNBVGY3TQOJQ", SecretError::Type),
-            ("otpauth://hotp/A?secret=GEZDGNBVGY3TQOJQ", SecretError::Counter),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&algorithm=MD5", SecretError::Algorithm),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&digits=9", SecretError::Digits),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=0", SecretError::Period),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=256", SecretError::Period),
-        ] {
-            assert_eq!(text.parse::<SharedSecret>().map(drop), Err(error), "{text}");
-        }
-    }
-
-    #[test]
     fn printed_secret_is_read_as_the_same_secret() {
         for text in [KEY.to_owned(), format!("otpauth://totp/A?secret={KEY}&algorithm=SHA512&digits=7&period=60")] {
             let secret: SharedSecret = text.parse().expect("valid secret");
