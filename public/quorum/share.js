@@ -87,22 +87,45 @@ async function checksum(prefix, body) {
  */
 export async function read(text) {
   const plain = text
-    .replace(/[\s\p{Cf}\p{Pi}\p{Pf}"'`\\>\u201a\u201e]+/gu, "")
+    .replace(/[\s\p{Cf}\p{Pi}\p{Pf}"'`\\>\u201a\u201e\uff02]+/gu, "")
+    .replace(/\p{Nd}/gu, asciiDigit)
     .replace(/[\p{Pd}\u2212]/gu, "-")
     .replace(/[\uff04\ufe69]/gu, "$");
-  for (const [, prefix = "", data = ""] of plain.matchAll(/([a-z2-7]{8})\$\d{1,3}\$([\w-]+)/giu)) {
+  for (const [, typedPrefix = "", index = "", data = ""] of plain.matchAll(/([a-z2-7]{8})\$(\d{1,3})\$([\w-]+)/giu)) {
+    const prefix = typedPrefix.toUpperCase();
     // The text after the share may use the same characters as the share. Try every length until the checksum matches.
     for (let length = Math.min(data.length, MAX_LENGTH); length > 0; length--) {
       const bytes = base64url.decode(data.slice(0, length));
       if (!bytes || bytes.length <= HEAD + CHECKSUM) continue;
       const body = bytes.slice(0, -CHECKSUM);
       const sum = bytes.slice(-CHECKSUM);
-      const expected = await checksum(prefix.toUpperCase(), body);
-      if (sum.every((byte, i) => byte === expected[i]))
-        return shareOf(prefix.toUpperCase(), data.slice(0, length), body);
+      const expected = await checksum(prefix, body);
+      if (sum.every((byte, i) => byte === expected[i]) && isConsistent(prefix, index, body))
+        return shareOf(prefix, data.slice(0, length), body);
     }
   }
   return null;
+}
+
+/** Returns the ASCII digit for a digit of any script. Unicode lists them in runs from 0 to 9. @param {string} digit */
+function asciiDigit(digit) {
+  const code = digit.codePointAt(0) ?? 0;
+  let first = code;
+  while (/\p{Nd}/u.test(String.fromCodePoint(first - 1))) first -= 1;
+  return String((code - first) % 10);
+}
+
+/**
+ * Returns whether this version can read a share, and whether its parts agree with each other.
+ * @param {string} prefix
+ * @param {string} typedIndex
+ * @param {Uint8Array} body
+ */
+function isConsistent(prefix, typedIndex, body) {
+  const [threshold = 0, size = 0, index = 0] = body.subarray(INDEX_AT - 2);
+  const isKnown = body[0] === VERSION || body[0] === VERSION_WITH_PURPOSE;
+  const isInRange = index >= 1 && index <= size && threshold >= 2 && threshold <= size;
+  return isKnown && isInRange && typedIndex === String(index) && prefix === base32.encode(body.subarray(1, 6));
 }
 
 /** @param {string} prefix @param {string} data @param {Uint8Array<ArrayBuffer>} body the bytes of `data` without its checksum @returns {Share} */

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { publicKeyOf, sign } from "../quorum/drill-key.js";
 import { deal, read } from "../quorum/share.js";
 
-const { prefix, shares, drill } = JSON.parse(
+const { shares, drill } = JSON.parse(
   readFileSync(new URL("../../app/tests/mfa/quorum/shares.json", import.meta.url), "utf8"),
 );
 
@@ -19,27 +19,13 @@ test("public key and signature of a share match the test vector", async () => {
   assert.notEqual(other && (await publicKeyOf(other)), drill.public_key);
 });
 
-test("pasted share is parsed, and a corrupt one is rejected", async () => {
-  const line = shares[2];
-  const share = await read(line);
-  for (const pasted of [
-    `> ${line.slice(0, 40)}\r\n> ${line.slice(40)}`,
-    `\u201e${line}\u201c`,
-    line.replace(prefix, prefix.toLowerCase()).replaceAll("-", "\u2011").replaceAll("$", "\\$"),
-    `Share 3 of 5 in group ${prefix}\n${line}\nKeep this share where only you can get it.`,
-    `It costs $5.\n${line}`,
-  ])
-    assert.deepEqual(await read(pasted), share, pasted);
+test("pasted share is parsed, and a corrupt one is rejected, as on the server", async () => {
+  const { share, accepted, refused } = JSON.parse(
+    readFileSync(new URL("../../app/tests/mfa/quorum/pasted_shares.json", import.meta.url), "utf8"),
+  );
 
-  for (const damaged of [
-    "",
-    "It costs $5.",
-    line.slice(0, -1),
-    line.replace("$3$AS", "$3$AT"),
-    line.replace(prefix, shares[0].slice(1, 9)),
-  ]) {
-    assert.equal(await read(damaged), null, damaged);
-  }
+  for (const pasted of accepted) assert.equal((await read(pasted))?.line, share, pasted);
+  for (const damaged of refused) assert.equal(await read(damaged), null, damaged);
 });
 
 test("longest purpose is skipped when a share is read", async () => {

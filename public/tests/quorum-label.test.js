@@ -1,18 +1,18 @@
+// Tests that the page reads a quorum's names as the portal does: both use the same examples.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+
 import { readLabel } from "../quorum/label.js";
 
-test("name loses its tabs and invisible characters", () => {
-  assert.equal(readLabel(" Ada\tLove\u200blace\t", "names"), "Ada Lovelace");
-  assert.equal(readLabel("😀".repeat(60), "names"), "😀".repeat(60));
-});
+const { accepted, refused } = JSON.parse(
+  readFileSync(new URL("../../app/tests/mfa/quorum/names.json", import.meta.url), "utf8"),
+);
 
-test("name keeps only the joiners that its spelling needs", () => {
-  for (const name of ["علی\u200cرضا", "ශ්\u200dරී", "രാജന്\u200d"]) assert.equal(readLabel(name, "names"), name);
-  assert.equal(readLabel("A\u200cda علی\u200c", "names"), "Ada علی");
+test("name loses its tabs, and the invisible characters that its spelling does not need", () => {
+  for (const { typed, name } of accepted) assert.equal(readLabel(typed, "names"), name);
 });
 
 test("name that the portal would refuse later is refused at once", () => {
-  for (const text of ["a\u001bb", "a\u0085b", "a\u2028b", "a\u202eb", "a".repeat(61)])
-    assert.throws(() => readLabel(text, "purpose"), { code: "purpose" }, text);
+  for (const text of refused) assert.throws(() => readLabel(text, "purpose"), { code: "purpose" }, text);
 });

@@ -104,3 +104,24 @@ pub(super) fn parse_label(text: &str, max_chars: usize) -> Option<String> {
 pub fn share_file_name(prefix: &str, index: impl std::fmt::Display, encrypted: bool) -> String {
     format!("share-{index}-{prefix}.{}", if encrypted { "age" } else { "txt" })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// `public/tests/quorum-label.test.js` reads the same examples.
+    #[test]
+    fn names_are_read_as_in_the_browser() {
+        let examples: serde_json::Value =
+            serde_json::from_str(include_str!("../../../tests/mfa/quorum/names.json")).expect("JSON");
+        let read =
+            |typed: &serde_json::Value| parse_label(&without_tabs(typed.as_str().expect("text")), MAX_NAME_CHARS);
+
+        for example in examples["accepted"].as_array().expect("a list") {
+            assert_eq!(read(&example["typed"]).as_deref(), example["name"].as_str());
+        }
+        for typed in examples["refused"].as_array().expect("a list") {
+            assert_eq!(read(typed), None, "{typed}");
+        }
+    }
+}

@@ -273,40 +273,16 @@ mod tests {
         prefix.eq_ignore_ascii_case(expected_prefix) && rest == expected_rest
     }
 
+    /// `public/tests/quorum-drill.test.js` reads the same examples.
     #[test]
     fn share_parses_despite_line_wraps_quotes_and_invisible_characters() {
-        let line = share().encode().expose().clone();
-        let (prefix, rest) = line.split_once('$').expect("has a separator");
-        let wrapped: String = line.chars().flat_map(|c| [c, '\r', '\n']).collect();
-        let quoted: String = line.as_bytes().chunks(20).fold(String::new(), |mut quoted, part| {
-            quoted.push_str("> ");
-            quoted.push_str(std::str::from_utf8(part).expect("ASCII"));
-            quoted.push('\n');
-            quoted
-        });
+        let examples: serde_json::Value =
+            serde_json::from_str(include_str!("../../../tests/mfa/quorum/pasted_shares.json")).expect("JSON");
 
-        for pasted in [
-            wrapped,
-            quoted,
-            line.chars().flat_map(|c| [c, '\u{200b}']).collect(),
-            format!("\u{feff}\u{201e}{line}\u{201c}"),
-            format!("'{line}'"),
-            format!("`{line}`"),
-            format!("\u{ab}\u{a0}{line}\u{a0}\u{bb}"),
-            format!("{}${rest}", prefix.to_lowercase()),
-            line.replace('-', "\u{2011}").replace('$', "\u{ff04}"),
-            line.replace("$2$", "$\u{662}$"),
-            format!("Share 2: **{line}**"),
-            format!("Hi Bob,\nhere is your share ({line}). Keep it safe!\nAda"),
-            format!("[{line}]"),
-            format!("_{line}_"),
-            format!("Share 2 of 5 in group {prefix}\n{line}\nKeep this share where only you can get it."),
-            format!("Anteil f\u{fc}r $5:{line}\r\n\r\nViele Gr\u{fc}\u{df}e"),
-            line.replace('$', "\\$"),
-            format!("{line}="),
-            format!("{line}$"),
-        ] {
-            assert_eq!(pasted.parse(), Ok(share()), "{pasted:?}");
+        for (list, expected) in [("accepted", Some(share())), ("refused", None)] {
+            for pasted in examples[list].as_array().expect("a list") {
+                assert_eq!(pasted.as_str().expect("text").parse().ok(), expected, "{pasted}");
+            }
         }
     }
 
