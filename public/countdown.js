@@ -39,7 +39,9 @@ export function remaining(left, elapsed, period) {
 }
 
 function start() {
-  const startMs = performance.now();
+  const [startMs, startDate] = [performance.now(), Date.now()];
+  // The monotonic clock may stop while the computer sleeps, and the wall clock can be set back.
+  const elapsedMs = () => Math.max(performance.now() - startMs, Date.now() - startDate);
   // Do not reload the page once a form has been submitted, because that would cancel the submission.
   let submitted = false;
   document.addEventListener("submit", () => (submitted = true));
@@ -50,10 +52,10 @@ function start() {
   }));
 
   function tick() {
-    const elapsed = (performance.now() - startMs) / 1000;
+    const elapsed = elapsedMs() / 1000;
     for (const { bar, full } of bars) bar.setAttribute("value", String(Math.max(0, Math.round(full - elapsed))));
     for (const element of ticking) show(element, elapsed);
-    if (ticking.size > 0) setTimeout(tick, 1000 - ((performance.now() - startMs) % 1000));
+    if (ticking.size > 0) setTimeout(tick, 1000 - (elapsedMs() % 1000));
   }
 
   /** @param {Element} element @param {number} elapsed */

@@ -17,11 +17,13 @@ function start(status) {
   const periodMs = Number(countdown.getAttribute("data-again")) * 1000;
   // Use `Date.now()` rather than `performance.now()`, because it keeps running while the computer sleeps.
   const firstChange = Date.now() + Number(countdown.getAttribute("data-left")) * 1000;
+  let shown = "";
 
   const update = () => {
     const index = Math.floor((Date.now() - firstChange) / periodMs);
     const code = upcoming[index];
-    if (code) {
+    if (code && code !== shown) {
+      shown = code;
       button.value = code;
       button.disabled = false;
       panel?.querySelector(".pill")?.remove();
@@ -30,7 +32,8 @@ function start(status) {
     const hasRunOut = index >= upcoming.length;
     button.hidden = hasRunOut;
     reload.hidden = !hasRunOut;
-    if (!hasRunOut) setTimeout(update, firstChange + (index + 1) * periodMs - Date.now());
+    // A timer stops while the computer sleeps, so look at the clock every second.
+    if (!hasRunOut) setTimeout(update, Math.min(1000, firstChange + (index + 1) * periodMs - Date.now()));
   };
   update();
 }

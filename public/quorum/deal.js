@@ -32,10 +32,11 @@ function updateNotice() {
 
 /** Shows the key's current code, so that the user can compare it with the one that they expect. */
 async function previewCode() {
-  const [{ readSecret }, { step, totp }, base32] = await Promise.all([
+  const [{ readSecret }, { step, totp }, base32, { after }] = await Promise.all([
     import("./secret.js"),
     import("../vault/code.js"),
     import("../vault/base32.js"),
+    import("../vault/idle.js"),
   ]);
   const { key, ...settings } = readSecret(field("key"));
   const otp = /** @type {import("../vault/otp.js").Totp} */ ({ type: "totp", secret: base32.encode(key), ...settings });
@@ -46,7 +47,7 @@ async function previewCode() {
   query(HTMLElement, ".digits", copy).textContent = `${code.slice(0, half)}\u00a0${code.slice(half)}`;
   const expired = query(HTMLElement, "[data-expired]", copy);
   query(HTMLElement, "[data-checked]", form).replaceChildren(copy);
-  setTimeout(() => (expired.hidden = false), step(otp, now).left * 1000);
+  after(step(otp, now).left * 1000, () => (expired.hidden = false));
 }
 
 /**

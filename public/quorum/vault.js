@@ -4,6 +4,7 @@
  * stores neither, so the vault does not stay unlocked. Import this module only after `loadMarkup` has run.
  */
 import { newUuid } from "../vault/identity.js";
+import { after } from "../vault/idle.js";
 import { run } from "../vault/page/actions.js";
 import { expectVault } from "../vault/page/cards.js";
 import { closed, dialog, onPress, query } from "../vault/page/dom.js";
@@ -97,9 +98,9 @@ export async function chooseShare(shares, entryId) {
   list.replaceChildren(...buttons);
   modal.showModal();
 
-  const timer = setTimeout(() => modal.close(), CHOICE_MS);
+  const cancel = after(CHOICE_MS, () => modal.close());
   const answer = await closed(modal);
-  clearTimeout(timer);
+  cancel();
   list.replaceChildren();
   return answer === "" ? undefined : shares[Number(answer)]?.secret;
 }
@@ -149,14 +150,13 @@ async function confirmVault({ entries }) {
   clearMessages();
   box.hidden = false;
   box.focus();
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let timer;
+  let cancel = () => {};
   const isConfirmed = await new Promise((resolve) => {
     query(HTMLElement, "[data-keep-yes]", box).onclick = () => resolve(true);
     query(HTMLElement, "[data-keep-no]", box).onclick = () => resolve(false);
-    timer = setTimeout(resolve, CHOICE_MS, false);
+    cancel = after(CHOICE_MS, () => resolve(false));
   });
-  clearTimeout(timer);
+  cancel();
   box.hidden = true;
   names.textContent = "";
   return isConfirmed;

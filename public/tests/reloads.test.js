@@ -67,3 +67,14 @@ for (const submitted of [false, true]) {
     assert.deepEqual(reloads, submitted ? [] : ["reload"]);
   });
 }
+
+test("countdown counts the time that the computer has slept", async ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout"] });
+  const clock = mock.method(Date, "now", () => 0);
+  const reloads = await load("../countdown.js?sleep", "[data-left]", { "data-left": "21", "data-reload": "" });
+
+  clock.mock.mockImplementation(() => 3_600_000);
+  mock.timers.tick(1000);
+
+  assert.deepEqual(reloads, ["reload"]);
+});

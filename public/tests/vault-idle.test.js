@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { hasTimedOut } from "../vault/idle.js";
+import { after, hasTimedOut } from "../vault/idle.js";
 
 /** The seconds that have passed on each clock. */
 const CASES = [
@@ -20,3 +20,19 @@ for (const { name, wall, monotonic, locks } of CASES) {
     assert.equal(hasTimedOut({ wall: 0, monotonic: 0 }, { wall: wall * 1000, monotonic: monotonic * 1000 }), locks);
   });
 }
+
+test("timeout ends within a second of the computer waking, unless it was cancelled", ({ mock }) => {
+  mock.timers.enable({ apis: ["setTimeout"] });
+  const clock = mock.method(Date, "now", () => 0);
+  const ended = [];
+  after(60_000, () => ended.push("kept"));
+  const cancel = after(60_000, () => ended.push("cancelled"));
+  mock.timers.tick(1000);
+  assert.deepEqual(ended, []);
+
+  cancel();
+  clock.mock.mockImplementation(() => 3_600_000);
+  mock.timers.tick(1000);
+
+  assert.deepEqual(ended, ["kept"]);
+});

@@ -3,7 +3,7 @@
  * The forms that ask for the vault's secret. It is typed, filled in by a password manager, or scanned from its printed
  * QR code.
  */
-import { IDLE_TIMEOUT_MS } from "../idle.js";
+import { IDLE_TIMEOUT_MS, after } from "../idle.js";
 import { run } from "./actions.js";
 import { onSubmit, query } from "./dom.js";
 import { erase } from "./erase.js";
@@ -21,16 +21,15 @@ const toggleOf = (name) => query(HTMLButtonElement, "[aria-pressed]", formOf(nam
 /** @param {string} name the name of the form @param {(secret: string) => Promise<void>} fn */
 export function onSecret(name, fn) {
   const field = fieldOf(name);
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let timer;
+  let cancelClearing = () => {};
 
   /**
    * Clears the field after the idle timeout. If a secret fails to open a vault, it stays in the field so that the user
    * can correct it, but it must not stay there indefinitely.
    */
   function clearLater() {
-    clearTimeout(timer);
-    timer = setTimeout(() => clearSecret(name), IDLE_TIMEOUT_MS);
+    cancelClearing();
+    cancelClearing = after(IDLE_TIMEOUT_MS, () => clearSecret(name));
   }
 
   async function scanSecret() {
