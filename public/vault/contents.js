@@ -6,8 +6,10 @@
  * the `open2fa` command-line tool. A *blob* is one encrypted entry, as the server stores it.
  *
  * A vault without entries holds a *notice* that says why: it is empty, it was deleted, or its secret was replaced. So
- * if the server has nothing at all for a vault that this device knows, the server has lost it.
+ * if the server has nothing at all for a vault that this device knows, the server has lost it. A vault with entries holds
+ * a notice too, once one of them has been deleted permanently.
  */
+import { withDeletions, withoutDeleted } from "./deletions.js";
 import { Reader, compare } from "./entries.js";
 import { ApiError } from "./error.js";
 import { newUuid } from "./identity.js";
@@ -53,6 +55,8 @@ export class Contents {
   /** The decrypted `#lists`, in their order. @type {Entry[]} */
   #stored = [];
   #updatedAt = -Infinity;
+  /** The entries that were in the offline copy when this tab last read or wrote it. @type {Set<string>} */
+  #copied = new Set();
 
   /** All entries, including the trashed and the missing ones, the oldest first. @type {readonly Entry[]} */
   oldestFirst = [];
@@ -82,6 +86,12 @@ export class Contents {
     return this.#stored.find(({ special }) => special?.type === "notice");
   }
 
+  /** What the vault's notice says, if it has one. */
+  get #told() {
+    const special = this.#notice?.special;
+    return special?.type === "notice" ? special : undefined;
+  }
+
   /** Whether neither the server nor this device has anything of this vault. */
   get isUnknown() {
     return this.#stored.length + this.entries.length === 0;
@@ -104,17 +114,36 @@ export class Contents {
   async load(patience) {
     const fetch = (/** @type {Format} */ format) =>
       this.#server.list(this.#identity[format].id, this.#lists[format], patience);
-    const [own, old] = await Promise.all([fetch("own"), fetch("old")]);
+    const [own, old] = await Promise.all([fetch("own"), fetch("old")]).catch(async (error) => {
+      // Another tab may have learnt that the vault has ended while the server still answered.
+      this.ending ??= (await this.#peekAtCopy())?.ending;
+      throw error;
+    });
 
     this.checkedAt = Date.now();
     const isSame = own === this.#lists.own && old === this.#lists.old;
-    if (!isSame || Math.abs(this.checkedAt - this.#updatedAt) >= COPY_INTERVAL_MS) await this.#update({ own, old });
+    const isDue = Math.abs(this.checkedAt - this.#updatedAt) >= COPY_INTERVAL_MS;
+    if (!isSame || isDue || (await this.#hasCopyChanged())) await this.#update({ own, old });
+  }
+
+  /** Reads the offline copy. If that fails, `#update` reports it. */
+  #peekAtCopy() {
+    return this.#copies?.read(this.#identity).catch(() => undefined);
+  }
+
+  /** Returns whether another tab has changed the entries of the offline copy, which all tabs share. */
+  async #hasCopyChanged() {
+    const copy = await this.#peekAtCopy();
+    if (!copy) return false;
+    const blobs = blobsIn(copy);
+    return blobs.size !== this.#copied.size || [...blobs].some((blob) => !this.#copied.has(blob));
   }
 
   /** Shows the offline copy in place of the server's vault. @param {Copy} copy */
   async loadCopy(copy) {
     const [entries = []] = await this.#reader.read([copy]);
     this.#show(entries);
+    this.#copied = blobsIn(copy);
     this.ending = copy.ending;
     this.checkedAt = copy.checkedAt;
   }
@@ -143,7 +172,9 @@ export class Contents {
 
     const isEmptied = format === "own" && put.length === 0 && removed.length > 0 && removed.length === positions.size;
     notice ??= isEmptied ? { type: "notice", event: "emptied" } : undefined;
-    const outdatedNotice = notice || put.length > 0 ? positionOf(this.#notice) : undefined;
+    const added = put.filter((draft) => positionOf(draft) === undefined).length;
+    const keepsNotice = Boolean(this.#told?.deleted) && positions.size - removed.length + added <= MAX_ENTRIES;
+    const outdatedNotice = notice || (put.length > 0 && !keepsNotice) ? positionOf(this.#notice) : undefined;
     if (outdatedNotice !== undefined) removed.push(outdatedNotice);
 
     /** @type {import("./server.js").Changes} */
@@ -155,8 +186,22 @@ export class Contents {
       else changes.replace.push({ position, entry });
     }
 
-    if (drafts.length + removed.length > 0) await this.#update(await this.#send(format, list, changes), remove);
+    const isDeletion = notice?.deleted !== undefined;
+    if (drafts.length + removed.length > 0)
+      await this.#update(await this.#send(format, list, changes, isDeletion), remove);
     else if (remove.length > 0) await this.forget(remove);
+  }
+
+  /**
+   * Deletes entries of the list `own` permanently, and records that for other devices.
+   * @param {readonly Entry[]} entries
+   */
+  async delete(entries) {
+    if (entries.length === 0) return;
+    // An entry that only this device has frees no place for the notice, and must not recreate a list that was lost.
+    const isStored = entries.some(({ key }) => this.#stored.some((it) => it.key === key));
+    const canRecord = isStored || (this.#lists.own !== NO_LIST && this.roomIn("own") > 0);
+    await this.commit("own", { remove: entries, notice: canRecord ? withDeletions(this.#told, entries) : undefined });
   }
 
   /**
@@ -194,8 +239,9 @@ export class Contents {
    * @param {Format} format
    * @param {List} before
    * @param {import("./server.js").Changes} changes
+   * @param {boolean} isRepeatable whether the changes can safely be tried again if another device has interfered
    */
-  async #send(format, before, changes) {
+  async #send(format, before, changes, isRepeatable) {
     try {
       const after = await this.#server.change(this.#identity[format].id, before, changes);
       if (!after) throw new Outdated();
@@ -211,7 +257,7 @@ export class Contents {
       after !== before &&
       sent.every(({ enc_secret, name }) => names.get(enc_secret) === name) &&
       !changes.remove.some((position) => names.has(before.items[position]?.enc_secret ?? ""));
-    if (!isStored) throw new ApiError("unconfirmed");
+    if (!isStored) throw isRepeatable && after !== before ? new Outdated() : new ApiError("unconfirmed");
     return { ...this.#lists, [format]: after };
   }
 
@@ -223,33 +269,43 @@ export class Contents {
   async #update(lists, givenUp = []) {
     // A full or damaged disk must not block the vault, so only report an error. Never overwrite a copy unread.
     const copy = await this.#copies?.read(this.#identity).catch((error) => void reportError(error));
-    const store = (/** @type {Copy} */ next) =>
-      this.#copies?.write(this.#identity, next).catch((error) => reportError(error));
 
     const onServer = { own: lists.own.items, old: lists.old.items };
     const [stored = [], copied = []] = await this.#reader.read(copy ? [onServer, copy] : [onServer]);
     [this.#lists, this.#stored, this.#updatedAt] = [lists, stored, Date.now()];
     const entries = stored.filter(({ special }) => !special);
 
-    this.ending = stored.length === 0 ? copy?.ending : endingOf(this.#notice, entries);
+    this.ending = stored.length === 0 ? copy?.ending : endingOf(this.#told, entries);
     if (this.ending) {
       this.missing = [];
       this.#show(entries);
-      if (copy) await store({ ...copy, ending: this.ending });
+      if (copy) await this.#storeCopy({ ...copy, ending: this.ending });
       return;
     }
 
     const dropped = new Set(givenUp.map(({ key }) => key));
-    const known = [...this.oldestFirst, ...copied].filter(({ key }) => !dropped.has(key));
-    const isLost = stored.length === 0 || this.missing.length > 0 || Boolean(copy?.hasMissing);
-    this.missing = findMissing(known, entries, isLost);
+    // The copy decides about all that has been in it, because another tab may have given an entry up since.
+    if (!copy) this.#copied.clear();
+    const onlyInTab = this.oldestFirst.filter(({ blob }) => !this.#copied.has(blob));
+    const known = [...onlyInTab, ...copied].filter(({ key }) => !dropped.has(key));
+    this.missing = withoutDeleted(findMissing(known, entries), this.#told);
     const newer = new Set(this.missing.map(({ key }) => key));
     this.#show([...entries.filter(({ key }) => !newer.has(key)), ...this.missing]);
 
     if (copy === undefined || (this.isUnknown && !copy)) return;
     const blobsOf = (/** @type {Format} */ format) =>
       this.oldestFirst.flatMap((it) => (it.format === format ? { enc_secret: it.blob, name: it.name } : []));
-    await store({ own: blobsOf("own"), old: blobsOf("old"), checkedAt: this.checkedAt, hasMissing: newer.size > 0 });
+    await this.#storeCopy({ own: blobsOf("own"), old: blobsOf("old"), checkedAt: this.checkedAt });
+  }
+
+  /** @param {Copy} copy */
+  async #storeCopy(copy) {
+    try {
+      await this.#copies?.write(this.#identity, copy);
+      this.#copied = blobsIn(copy);
+    } catch (error) {
+      reportError(error);
+    }
   }
 
   /** @param {Entry[]} oldestFirst */
@@ -268,13 +324,15 @@ export class Contents {
   }
 }
 
+/** @param {Copy} copy */
+const blobsIn = ({ own, old }) => new Set([...own, ...old].map(({ enc_secret }) => enc_secret));
+
 /**
  * Returns a vault's notice if it ends the vault. A deleted vault lives again once `open2fa` uploads entries to it,
  * because that program knows no notices.
- * @param {Entry | undefined} entry
+ * @param {Notice | undefined} notice
  * @param {Entry[]} entries
  */
-function endingOf(entry, entries) {
-  const notice = entry?.special?.type === "notice" ? entry.special : undefined;
+function endingOf(notice, entries) {
   return notice?.event === "replaced" || (notice?.event === "deleted" && entries.length === 0) ? notice : undefined;
 }

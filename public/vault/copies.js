@@ -13,7 +13,6 @@ import * as gcm from "./gcm.js";
  * @property {Stored[]} own
  * @property {Stored[]} old
  * @property {number} [checkedAt] when the server last confirmed the entries, in milliseconds since the epoch
- * @property {boolean} [hasMissing] whether the server lacked some of them then
  * @property {import("./sealed.js").Notice} [ending] set once this device has learnt that the vault has ended
  */
 

@@ -2,12 +2,10 @@
 /**
  * Finds the entries that this device has, but the server no longer does.
  *
- * Suppose that Ada's laptop has an offline copy with an entry for GitHub, and the server no longer lists that entry.
- * She may have deleted it on her phone. But the server may also have been restored from an older backup, or a thief may
- * have emptied the vault. The laptop cannot tell, and may have the last copy of the key, so it keeps the entry until
- * Ada decides. It lets an entry go by itself only if it has seen the entry in the trash.
+ * Suppose that Ada's laptop has an offline copy with an entry for GitHub, and the server no longer lists that entry. If
+ * she has deleted it on her phone, the vault says so (see `deletions.js`). Otherwise the server has lost it, for example
+ * in a restore. The laptop may then have the last copy of the key, so it keeps the entry until Ada decides.
  */
-import { isTrashed } from "./entries.js";
 import { differences, groupByKey } from "./sameness.js";
 
 /** @typedef {import("./entries.js").Entry} Entry */
@@ -16,10 +14,8 @@ import { differences, groupByKey } from "./sameness.js";
  * Returns the known entries that the server lacks, or of which it lacks a change.
  * @param {Entry[]} known what this device has shown or copied before, possibly in several revisions
  * @param {Entry[]} stored what the server has now
- * @param {boolean} isLost whether the server is already known to have lost entries. Those in the trash were then probably
- * not deleted on purpose either.
  */
-export function findMissing(known, stored, isLost) {
+export function findMissing(known, stored) {
   const onServer = new Map(stored.map((entry) => [entry.key, entry]));
   /** @type {Map<string, Entry>} */
   const newer = new Map();
@@ -32,9 +28,7 @@ export function findMissing(known, stored, isLost) {
   const isStoredAnew = (/** @type {Entry} */ { item, format }) =>
     item && twins.get(item.secret)?.some((twin) => format === "old" || differences(twin.item, item).length === 0);
 
-  const absent = [...newer.values()].filter((entry) => onServer.has(entry.key) || !isStoredAnew(entry));
-  const wasPurged = (/** @type {Entry} */ entry) => isTrashed(entry) && !onServer.has(entry.key);
-  return !isLost && absent.every(wasPurged) ? [] : absent;
+  return [...newer.values()].filter((entry) => onServer.has(entry.key) || !isStoredAnew(entry));
 }
 
 /**

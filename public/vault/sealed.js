@@ -13,8 +13,9 @@ import { checkItem } from "./otp.js";
  * @typedef {import("./otp.js").Item} Item
  * @typedef {{ type: "replacement", secret: string }} Marker says that entries are still to be moved here from the vault
  * with this secret (see `replacement.js`)
- * @typedef {{ type: "notice", event: (typeof EVENTS)[number], successor?: string }} Notice says why the vault has no
- * entries. `successor` is the fingerprint of the vault to which they have moved.
+ * @typedef {{ type: "notice", event: (typeof EVENTS)[number], successor?: string, deleted?: string }} Notice says what
+ * has become of entries that the vault no longer has. `successor` is the fingerprint of the vault to which they have
+ * moved, and `deleted` names those that were deleted permanently (see `deletions.js`).
  *
  * @typedef {object} Header
  * @property {2} v
@@ -107,7 +108,7 @@ function encode(entry) {
   const { id, rev, type, issuer, account, secret, algorithm, digits, note, pinned, tags, trashedOn, unknown } = entry;
   const factor = type === "hotp" ? { counter: entry.counter } : { period: entry.period };
   const item = { type, issuer, account, secret, algorithm, digits, ...factor, note, pinned, tags };
-  const notice = { event: entry.event, successor: entry.successor };
+  const notice = { event: entry.event, successor: entry.successor, deleted: entry.deleted };
   return ENCODER.encode(JSON.stringify({ v: 2, id, rev, ...item, ...notice, del: trashedOn, ...unknown }));
 }
 
@@ -121,8 +122,10 @@ function read(json) {
     if (v !== 2 || !UUID.test(id) || !Number.isSafeInteger(rev) || rev < 1) throw new InputError("content");
     if (fields.type === "replacement" && UUID.test(fields.secret))
       return { v, id, rev, type: "replacement", secret: fields.secret };
-    if (fields.type === "notice" && EVENTS.includes(fields.event))
-      return { v, id, rev, type: "notice", event: fields.event, successor: fields.successor };
+    if (fields.type === "notice" && EVENTS.includes(fields.event)) {
+      const { event, successor, deleted } = fields;
+      return { v, id, rev, type: "notice", event, successor, ...(typeof deleted === "string" && { deleted }) };
+    }
 
     /** @type {Entry} */
     const entry = { v, id, rev, ...checkItem(fields) };

@@ -43,6 +43,8 @@ export class Vault {
   isCopy = false;
   /** Whether this is the offline copy of a vault that has ended. It can be read, but not changed. */
   isRemnant = false;
+  /** Whether this tab has deleted the vault, and not another device. */
+  isDeletedHere = false;
 
   /**
    * Loads and decrypts the vault with this secret. If the server does not answer, it opens this device's offline copy,
@@ -175,13 +177,14 @@ export class Vault {
    * changes, `fn` runs again.
    * @template T
    * @param {(contents: Contents) => Promise<T>} fn
+   * @param {number} [patience] how many seconds to wait for the server. It is short if the server has already failed.
    * @returns {Promise<T>}
    */
-  withContents(fn) {
+  withContents(fn, patience = this.isCopy ? PATIENCE : undefined) {
     return this.#enqueue(async () => {
       if (this.isRemnant) throw new InputError("remnant");
       for (let tries = 0; tries < MAX_TRIES; tries += 1) {
-        await this.#check();
+        await this.#check(patience);
         try {
           return await fn(this.#contents);
         } catch (error) {
@@ -298,8 +301,8 @@ export class Vault {
       const remaining = () => this.all.filter(({ key }) => blobs.has(key));
       if (remaining().some(({ key, blob }) => blob !== blobs.get(key))) throw new Conflict(false);
 
-      for (const format of /** @type {const} */ (["old", "own"]))
-        await contents.commit(format, { remove: inFormat(format, remaining()) });
+      await contents.commit("old", { remove: inFormat("old", remaining()) });
+      await contents.delete(inFormat("own", remaining()));
       if (remaining().length > 0) throw new Conflict(false);
     });
   }
@@ -315,6 +318,7 @@ export class Vault {
       if (this.all.some(({ key }) => !keys.has(key))) throw new InputError("not-deleted");
       const old = inFormat("old", this.all);
       await contents.end({ type: "notice", event: "deleted" }, inFormat("own", this.all), old.length > 0);
+      this.isDeletedHere = true;
       await contents.commit("old", { remove: old });
     });
   }
@@ -349,7 +353,7 @@ export class Vault {
       if (otp.type !== "hotp") throw new InputError("type");
       await this.#revise(now, check({ ...otp, counter: otp.counter + 1 }));
       return { code: await this.#codes.at(otp, otp.counter), counter: otp.counter };
-    });
+    }, PATIENCE);
   }
 
   /**
