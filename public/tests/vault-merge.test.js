@@ -45,7 +45,10 @@ test("file that has one token twice gives one entry with the higher counter", as
 
 test("each difference is named, and the suggestion loses nothing", async () => {
   const cases = [
-    [OFFICE, AZURE, ["name"], "both"],
+    [OFFICE, AZURE, ["name"], "keep"],
+    [TOKEN, { ...TOKEN, issuer: "Azure", counter: 2, tags: ["Work"] }, ["name", "counter", "tags"], "keep"],
+    [TOKEN, { ...TOKEN, issuer: "Azure", counter: 50 }, ["name", "counter"], "both"],
+    [OFFICE, { ...AZURE, note: "1234" }, ["name", "note"], "both"],
     [OFFICE, { ...OFFICE, algorithm: "SHA256", digits: 8, period: 60 }, ["algorithm", "digits", "period"], "both"],
     [OFFICE, TOKEN, ["type"], "both"],
     [TOKEN, { ...TOKEN, counter: 50 }, ["counter"], "update"],
@@ -57,6 +60,23 @@ test("each difference is named, and the suggestion loses nothing", async () => {
     const [question] = planMerge([item], (await vaultWith([known])).all).questions;
     assert.deepEqual([question.aspects, question.suggestion], expected);
   }
+});
+
+test("token is compared with the entry of its name, although another entry has its counter", async () => {
+  const { all } = await vaultWith([
+    { ...TOKEN, issuer: "Azure" },
+    { ...TOKEN, counter: 50 },
+  ]);
+
+  assert.deepEqual(planMerge([TOKEN], all).questions[0].aspects, ["counter"]);
+});
+
+test("item with another name is added if nobody is asked", async () => {
+  const vault = await vaultWith([OFFICE]);
+
+  await vault.add([AZURE]);
+
+  assert.deepEqual(itemsOf(vault), [AZURE, OFFICE]);
 });
 
 test("entry that says less, or divides its name in another way, is the same", async () => {

@@ -195,6 +195,24 @@ test("whoever has the old secret cannot change a copy during an interruption", a
   assert.deepEqual([contentsOf(await storedUnder(server, NEW)), left.length], [before, 1]);
 });
 
+test("tag that is removed during an interruption stays removed, in either vault", async () => {
+  for (const secret of [OLD, NEW]) {
+    const { server } = await serverWithVault();
+    const vault = await open(server, NEW);
+    await beginReplacement(vault, OLD);
+    server.fromNextWrite = [undefined, undefined, "away", "away"];
+    await assert.rejects(moveEntries(vault, new Server(server.fetch)));
+    server.next = [];
+    const other = await open(server, secret);
+    const target = other.entries.find(({ format }) => format === "own");
+    await other.change(target, { ...target.item, tags: [] });
+
+    await finish(server, vault);
+
+    assert.equal(vault.entries.find(({ id }) => id === target.id).item.tags, undefined);
+  }
+});
+
 test("full vault moves, although the marker needs a place of its own", async () => {
   const { server } = await serverWithVault(1000);
 

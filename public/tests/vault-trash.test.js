@@ -86,6 +86,21 @@ test("adding an entry that is in the trash restores it", async () => {
   assert.deepEqual([itemsOf(vault.entries), vault.trashed], [[{ ...SHOP, note: "1234", tags: ["Work"] }], []]);
 });
 
+test("importing a trashed HOTP entry again does not rewind its counter, even under another name", async () => {
+  for (const [issuer, trashed] of [
+    ["Bank", 0],
+    ["Savings", 1],
+  ]) {
+    const { vault } = await vaultWith([BANK]);
+    await vault.press(vault.entries[0]);
+    await vault.trash(vault.entries[0], DAY);
+
+    await vault.add([{ ...BANK, issuer }]);
+
+    assert.deepEqual([itemsOf(vault.entries), vault.trashed.length], [[{ ...BANK, issuer, counter: 1 }], trashed]);
+  }
+});
+
 test("open2fa entry is converted on its way to the trash, and only once after an interruption", async () => {
   const { server, vault } = await vaultWith([SHOP], { old: true });
   server.fromNextWrite = [undefined, "away"];

@@ -37,13 +37,17 @@ import { fits } from "./sealed.js";
  */
 const REDUCTIONS = [[], ["long-tags"], ["long-note"], ["long-note", "long-tags"]];
 
+/** The aspects that people change when they tidy their vault. @type {Aspect[]} */
+const TIDIED = ["name", "tags", "pinned"];
+
 /** For each reason why an entry cannot be imported in full, the fields that are cleared. */
 const EMPTIED = { "long-note": { note: "" }, "long-tags": { tags: [] } };
 
 /**
  * @param {Item[]} given
  * @param {readonly Entry[]} entries
- * @param {ReadonlyMap<string, Choice>} [answers] by the IDs of the questions. The others get their suggestion.
+ * @param {ReadonlyMap<string, Choice>} [answers] by the IDs of the questions. The others get their suggestion. Without
+ * `answers`, nobody is asked, so an item with another name is added instead of being left out.
  * @returns {Plan}
  */
 export function planMerge(given, entries, answers) {
@@ -57,27 +61,48 @@ export function planMerge(given, entries, answers) {
 
   const items = withoutRepeats(plan.accepted);
   const matches = match(items, entries);
+  const trashed = groupByKey(entries.filter(isTrashed));
   for (const [index, item] of items.entries()) {
     const found = matches.get(item);
     const question = found && !isTrashed(found.entry) && found.aspects.length > 0 ? ask(found, index) : null;
     if (question) plan.questions.push(question);
-    const answer = question && (question.choices.find((it) => it === answers?.get(question.id)) ?? question.suggestion);
+    const answer = question && answerTo(question, answers);
 
-    if (!found || answer === "both") plan.fresh.push(item);
-    else if (answer === "update" || isTrashed(found.entry)) plan.updates.set(found.entry, updated(found));
+    if (!found || answer === "both") plan.fresh.push(withTrashedCounter(item, trashed.get(item.secret)));
+    else if (answer === "update") plan.updates.set(found.entry, updated(found));
+    else if (isTrashed(found.entry)) plan.updates.set(found.entry, withTrashedCounter(updated(found), [found.entry]));
     else plan.known.push(found.entry);
   }
   return plan;
 }
 
+/** @param {Question} question @param {ReadonlyMap<string, Choice>} [answers] @returns {Choice} */
+function answerTo({ id, choices, suggestion, aspects }, answers) {
+  if (!answers && suggestion === "keep" && aspects.includes("name")) return "both";
+  return choices.find((choice) => choice === answers?.get(id)) ?? suggestion;
+}
+
+/**
+ * Gives an HOTP item at least the counter of the trashed entries with its key, because the codes before it have been used.
+ * @param {Item} item
+ * @param {{ item: Item }[]} [twins]
+ * @returns {Item}
+ */
+function withTrashedCounter(item, twins = []) {
+  if (item.type !== "hotp") return item;
+  const counters = twins.map((twin) => (twin.item.type === "hotp" ? twin.item.counter : 0));
+  return { ...item, counter: Math.max(item.counter, ...counters) };
+}
+
 /** @param {Item} item @param {LossKind[]} losses */
 const without = (item, losses) => losses.reduce((rest, kind) => checkItem({ ...rest, ...EMPTIED[kind] }), item);
 
-/** @param {Aspect[]} aspects */
-const beyondAnnotations = (aspects) => aspects.filter((aspect) => !ANNOTATIONS.some((it) => it === aspect));
+/** Returns the aspects that tell two accounts apart. A counter only grows with use. @param {Aspect[]} aspects */
+const identityAspects = (aspects) =>
+  aspects.filter((aspect) => aspect !== "counter" && !ANNOTATIONS.some((it) => it === aspect));
 
 /** Returns whether two entries that differ in these aspects are states of one account. @param {Aspect[]} aspects */
-const isOneAccount = (aspects) => beyondAnnotations(aspects).every((aspect) => aspect === "counter");
+const isOneAccount = (aspects) => identityAspects(aspects).length === 0;
 
 /** Combines the items that differ at most in their annotations and counters, as far as those fit. @param {Item[]} items */
 function withoutRepeats(items) {
@@ -103,7 +128,7 @@ function withoutRepeats(items) {
 /**
  * Pairs items with entries that have the same key, the most similar first. Only one item can change an entry, so a file
  * with two accounts that share a key never squeezes them into one. An entry in the trash comes back only for an item
- * with its name and its settings.
+ * with its name and its settings, whatever its counter is.
  * @param {Item[]} items
  * @param {readonly Entry[]} entries
  */
@@ -113,9 +138,9 @@ function match(items, entries) {
     .flatMap((item) =>
       (twins.get(item.secret) ?? []).map((entry) => ({ entry, item, aspects: differences(entry.item, item) })),
     )
-    .filter((pair) => !isTrashed(pair.entry) || (beyondAnnotations(pair.aspects).length === 0 && fits(updated(pair))));
+    .filter((pair) => !isTrashed(pair.entry) || (isOneAccount(pair.aspects) && fits(updated(pair))));
   const distance = (/** @type {Match} */ { entry, aspects }) =>
-    100 * beyondAnnotations(aspects).length + (isTrashed(entry) ? 10 : 0) + aspects.length;
+    100 * identityAspects(aspects).length + (isTrashed(entry) ? 10 : 0) + aspects.length;
 
   /** @type {Map<Item, Match>} */
   const matches = new Map();
@@ -137,7 +162,8 @@ function updated({ entry: { item: known }, item, aspects }) {
 
 /**
  * Lists the possible choices, and suggests the one that loses nothing. Of two HOTP counters, that is the higher one,
- * because the codes before it have been used.
+ * because the codes before it have been used. An item that brings only another name, tags or a pin is taken for an entry
+ * that its owner has tidied since it was first imported.
  * @param {Match} found
  * @param {number} index of the item
  * @returns {Question}
@@ -147,12 +173,14 @@ function ask(found, index) {
   const canUpdate = entry.format === "own" && fits(updated(found));
   const isSameAccount = isOneAccount(aspects) || item.type === "share";
   const isBehind = item.type === "hotp" && entry.item.type === "hotp" && item.counter < entry.item.counter;
+  const isNothingNew = (/** @type {Aspect} */ aspect) => TIDIED.includes(aspect) || (aspect === "counter" && isBehind);
+  const isTidied = !isSameAccount && aspects.every(isNothingNew);
 
   return {
     ...found,
     id: `${index} ${entry.blob} ${entry.name}`,
     choices: canUpdate ? ["both", "update", "keep"] : ["both", "keep"],
-    suggestion: !isSameAccount || !canUpdate ? "both" : isBehind ? "keep" : "update",
+    suggestion: isTidied ? "keep" : !isSameAccount || !canUpdate ? "both" : isBehind ? "keep" : "update",
   };
 }
 

@@ -118,14 +118,15 @@ function draftsFor(originals, entries) {
 
 /**
  * Brings a copy up to date if another device has changed the original since it was copied. The copy keeps its key, and
- * also its note, because somebody who has the old secret can still tamper with the originals.
+ * also its note, because somebody who has the old secret can still tamper with the originals. The later revision decides
+ * about the tags.
  * @param {Readable} copy
  * @param {Readable} original
  * @returns {Draft[]} nothing if the copy is up to date
  */
 function catchUp(copy, original) {
   const [newer, older] = original.rev > copy.rev ? [original, copy] : [copy, original];
-  const item = combine(newer.item, older.item);
+  const item = combine(newer.item, newer.rev > older.rev ? { ...older.item, tags: [] } : older.item);
   if (same(item, copy.item) && newer.trashedOn === copy.trashedOn) return [];
   return [{ ...copy, item, rev: Math.max(original.rev, copy.rev + 1), trashedOn: newer.trashedOn }];
 }
