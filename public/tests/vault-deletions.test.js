@@ -64,6 +64,18 @@ test("lost entry is kept even if it was in the trash", async () => {
   assert.deepEqual(namesIn(await onLaptop()), ["0", "1", "2"]);
 });
 
+test("lost entry is kept although it equals an outdated revision of another", async () => {
+  const { fake, onLaptop } = await twoDevices(1);
+  const backup = new Map(fake.lists);
+  const laptop = await onLaptop();
+  await laptop.change(laptop.entries[0], { ...laptop.entries[0].item, issuer: "Renamed" });
+  await laptop.add(items(0, 1));
+
+  fake.lists = backup;
+
+  assert.deepEqual(namesIn(await onLaptop()), ["0", "Renamed"]);
+});
+
 test("lost entry that could not be written to the copy is kept in the tab", async () => {
   const { fake, copies, onLaptop } = await twoDevices();
   const backup = new Map(fake.lists);

@@ -23,7 +23,8 @@ export function findMissing(known, stored) {
     if (entry.item && isAhead(entry, newer.get(entry.key) ?? onServer.get(entry.key))) newer.set(entry.key, entry);
   if (newer.size === 0) return [];
 
-  const twins = groupByKey(stored);
+  // A revision that this device is about to replace cannot stand in for another entry.
+  const twins = groupByKey(stored.filter(({ key }) => !newer.has(key)));
   // The server may have the same entry under another ID, if somebody has converted it or has imported a backup.
   const isStoredAnew = (/** @type {Entry} */ { item, format }) =>
     item && twins.get(item.secret)?.some((twin) => format === "old" || differences(twin.item, item).length === 0);
