@@ -8,12 +8,12 @@ import { Reader } from "../vault/entries.js";
 import { ApiError, Conflict, Ended, InputError } from "../vault/error.js";
 import { identify, newUuid } from "../vault/identity.js";
 import { read } from "../vault/imports/links.js";
+import { planMerge } from "../vault/merge.js";
 import { check } from "../vault/otp.js";
 import { formatAnnotated } from "../vault/otpauth.js";
 import { beginReplacement, endReplacement, moveEntries } from "../vault/replacement.js";
-import { Server } from "../vault/server.js";
 import { Vault } from "../vault/vault.js";
-import { FakeCopies, FakeVaultServer } from "./fake-server.js";
+import { Browser, Tab } from "./vault-model-tab.js";
 
 const DAY = 20_822;
 const NOW = 1_800_000_000;
@@ -25,10 +25,12 @@ const stateOf = (entries) => Object.fromEntries(entries.map(({ id, item, trashed
 const hasNote = (item, note = "") => note.split("\n\n").every((part) => (item.note ?? "").includes(part));
 
 /** Whether `item` has all that `wanted` has: its key, names and settings, at least its counter, and its note. */
-const covers = (item, { note, counter = 0, pinned, ...rest }) =>
+const covers = (item, { note, counter = 0, pinned, tags, ...rest }) =>
   Object.entries(rest).every(([field, value]) => item[field] === value) &&
   (item.counter ?? 0) >= counter &&
   hasNote(item, note);
+
+const renamed = (item, { issuer, account }) => ({ ...item, issuer, account });
 
 /** Whether a device's revision of an entry may have a change that the server has lost. */
 const isAhead = (held, stored) =>
@@ -47,30 +49,6 @@ async function outcomeOf(action) {
   }
 }
 
-class Device {
-  isOnline = true;
-  /** The open vault, or `null` while it is locked. */
-  vault = null;
-  secret = "";
-  /** The entries that this device has last shown and still has, for each secret. */
-  held = new Map();
-  /** The secrets that this device knows to have ended. */
-  ended = new Set();
-
-  constructor(lists, keepsCopies) {
-    this.network = Object.assign(new FakeVaultServer(), { lists });
-    this.server = new Server((...request) => (this.isOnline ? this.network.fetch(...request) : Promise.reject()));
-    this.copies = keepsCopies ? new FakeCopies() : null;
-  }
-
-  giveUp(entries) {
-    this.held.set(
-      this.secret,
-      this.held.get(this.secret).filter((entry) => !byId(entries, entry)),
-    );
-  }
-}
-
 export class World {
   #lists = new Map();
   /** For each secret, its reader and its `fate`: `live`, `replaced` or `deleted`. */
@@ -78,27 +56,40 @@ export class World {
   #latestSecret = "";
   /** The server's lists before each step. */
   #backups = [];
+  /** The IDs of the entries that were deleted permanently, unless the server has lost that change since. */
+  #deleted = new Set();
+  /** The files that have been imported. */
+  #files = [];
+  /** For each entry's ID, the item from which it was imported. */
+  #origins = new Map();
 
-  static async create(phoneKeepsCopies) {
+  /** Creates a vault from a file, and opens it in two tabs of a laptop that keeps a copy, and on a phone. */
+  static async create(phoneKeepsCopies, items) {
     const world = new World();
-    world.devices = [new Device(world.#lists, true), new Device(world.#lists, phoneKeepsCopies)];
+    const [laptop, phone] = [new Browser(true), new Browser(phoneKeepsCopies)];
+    world.devices = [laptop, phone, laptop].map((browser) => new Tab(world.#lists, browser));
     await world.#createVault(world.devices[0]);
-    await world.unlock(world.devices[1], { withLatestSecret: true });
+    await world.step({ device: 0, action: { name: "import", items } });
+    for (const device of world.devices.slice(1)) await world.unlock(device, { withLatestSecret: true });
     return world;
   }
 
   async step({ device: number, action, failures = [], meanwhile = null }) {
     const device = this.devices[number];
+    if (!device.vault && !["unlock", "connect"].includes(action.name))
+      return this.unlock(device, { withLatestSecret: true });
+    // A dialog is modal, so the next thing that the person does in its tab is to submit it.
+    if (device.dialog && !["unlock", "connect", "lock", "wait"].includes(action.name))
+      [action, device.dialog] = [device.dialog, null];
     const name = action.event ?? action.name;
-    if (!device.vault && !["unlock", "connect"].includes(name)) return this.unlock(device, { withLatestSecret: true });
 
-    this.#backups.push(new Map(this.#lists));
+    this.#backups.push({ lists: new Map(this.#lists), deleted: new Set(this.#deleted) });
     let writes = 0;
     const turn = { ...action, hasFailures: failures.length > 0, before: await this.#stored(device.secret) };
     device.network.fromNextWrite = [...failures];
     device.network.meanwhile = async (method) => {
       if (method === "GET" || writes++ !== meanwhile?.beforeWrite) return;
-      await this.step({ device: 1 - number, action: meanwhile.action });
+      await this.step({ device: number === 1 ? 0 : 1, action: meanwhile.action });
       if ((await this.#fateOf(device.secret)) === "live") turn.before = await this.#stored(device.secret);
     };
     await this[name](device, turn);
@@ -106,13 +97,37 @@ export class World {
   }
 
   connect(device, { isOnline }) {
-    device.isOnline = isOnline;
+    device.browser.isOnline = isOnline;
+  }
+
+  /** Locks one tab, as the idle timeout does, or all tabs of its browser, as the button does. */
+  lock(device, { allTabs }) {
+    for (const tab of this.devices) if (allTabs ? tab.browser === device.browser : tab === device) tab.lock();
+  }
+
+  /** Opens a dialog, which stays open while other tabs and devices go on. */
+  async openDialog(device, { dialog, pick, edit, items: chosen }) {
+    if (dialog === "import") await this.wait(device);
+    const { vault, secret } = device;
+    if (!vault) return;
+    const opened = { name: dialog, secret, pick, edit };
+
+    if (dialog === "emptyTrash") device.dialog = { ...opened, trashed: vault.trashed };
+    else if (dialog === "edit") device.dialog = { ...opened, entries: vault.entries };
+    else {
+      // The person chooses a new file or an earlier one, and leaves each question as it is preselected.
+      const items = chosen ?? this.#files[pick % this.#files.length];
+      const { questions } = planMerge(items.map(check), vault.all, new Map());
+      const answers = new Map(questions.map(({ id, suggestion }) => [id, suggestion]));
+      const leftOut = questions.filter(({ suggestion }) => suggestion === "keep").map(({ item }) => item);
+      device.dialog = { ...opened, items, answers, leftOut };
+    }
   }
 
   async unlock(device, turn) {
     if (turn.withLatestSecret) device.secret = this.#latestSecret;
-    if (!device.copies) device.held.clear();
-    device.vault = null;
+    device.lock();
+    if (device.dialog?.secret !== device.secret) device.dialog = null;
     const { secret, copies, server } = device;
     turn.before = await this.#stored(secret);
 
@@ -121,6 +136,10 @@ export class World {
     if (!device.isOnline && !device.held.has(secret)) return assert.equal(outcome, "refused", "opens without a copy");
     if (await this.#expectEnding(device, outcome)) return;
     assert.equal(outcome, "done", "does not unlock");
+    device.shown = device.held.get(secret) ?? [];
+    // Entries get new keys when a vault is unlocked.
+    const withNewKey = (entry) => ({ ...entry, key: byId(device.vault.all, entry)?.key ?? "deleted" });
+    if (device.dialog) device.dialog.entries = device.dialog.entries.map(withNewKey);
     await this.#checkView(device);
     // The server has lost the vault, and the person uses its secret anyway.
     if (device.vault.isNew)
@@ -146,19 +165,26 @@ export class World {
   }
 
   import(device, turn) {
-    const items = turn.items.map(check);
+    const file = turn.items ?? this.#files[turn.pick % this.#files.length];
+    const items = file.map(check);
+    const { answers, leftOut = [] } = turn;
+    if (!this.#files.includes(file)) this.#files.push(file);
     const touches = ({ item }) => items.some(({ secret }) => secret === item.secret);
     return this.#change(
       device,
       turn,
-      () => device.vault.add(items),
+      () => device.vault.add(items, { answers }),
       touches,
       (after) => {
         // A lower counter is an earlier state of the same entry, and is not imported unless the person chooses that.
         const isBehind = (item) => (entry) =>
           entry.item.counter > item.counter && covers(entry.item, { ...item, note: "" });
         const listed = device.vault.entries.concat(after.filter(isListed));
-        for (const item of items)
+        // An item may be left out only if the person was asked, and its codes are in the vault.
+        const isLeftOut = (item) =>
+          leftOut.some(({ secret }) => secret === item.secret) &&
+          listed.some((entry) => covers(entry.item, renamed(item, entry.item)));
+        for (const item of items.filter((it) => !isLeftOut(it)))
           assert.ok(
             listed.some((entry) => covers(entry.item, item) || isBehind(item)(entry)),
             "import drops an entry",
@@ -169,18 +195,36 @@ export class World {
           assert.ok(now && (isCopied || covers(now.item, entry.item)), "import damages an entry");
         }
         for (const entry of after.filter((it) => !byId([...turn.before, ...device.held.get(device.secret)], it))) {
-          const twins = after.filter((it) => isListed(it) && JSON.stringify(it.item) === JSON.stringify(entry.item));
+          // After a restore, the device shows its own later revision of an entry in place of the server's.
+          const shown = after.filter((it) => !isAhead(byId(device.held.get(device.secret), it), it));
+          const twins = shown.filter((it) => isListed(it) && JSON.stringify(it.item) === JSON.stringify(entry.item));
           assert.equal(twins.length, 1, "import doubles an entry");
+          this.#checkAdded(device, turn, entry, items);
         }
       },
     );
   }
 
+  /** Checks that an import has not added what the vault had already, in an earlier or a later state. */
+  #checkAdded(device, { before, answers }, { id, item }, items) {
+    // A file with two accounts that share a key has to add one of them.
+    const isAlone = items.filter(({ secret }) => secret === item.secret).length === 1;
+    const known = before.filter((entry) => !isAhead(byId(device.held.get(device.secret), entry), entry));
+    for (const entry of isAlone ? known : []) {
+      const isLater = entry.item.counter > item.counter && covers(entry.item, { ...item, note: "" });
+      assert.ok(!isLater, "import rewinds a counter");
+      const isFromItem = isDeepStrictEqual(this.#origins.get(entry.id), item);
+      const isTidied = isFromItem && isListed(entry) && covers(entry.item, renamed(item, entry.item));
+      assert.ok(!answers || !isTidied, "import doubles a renamed entry");
+    }
+    this.#origins.set(id, item);
+  }
+
   edit(device, turn) {
-    return this.#changeOne(device, turn, device.vault.entries, async (entry) => {
+    return this.#changeOne(device, turn, turn.entries ?? device.vault.entries, async (entry) => {
       const edited = check({ ...entry.item, ...turn.edit });
       await device.vault.change(entry, edited);
-      const typed = Object.keys(turn.edit).filter((field) => edited[field] !== entry.item[field]);
+      const typed = Object.keys(turn.edit).filter((field) => !isDeepStrictEqual(edited[field], entry.item[field]));
       return ({ item }) => ({ item: check({ ...item, ...Object.fromEntries(typed.map((it) => [it, edited[it]])) }) });
     });
   }
@@ -218,11 +262,21 @@ export class World {
   }
 
   emptyTrash(device, turn) {
-    const { trashed } = device.vault;
+    const [trashed, held] = [turn.trashed ?? device.vault.trashed, device.held.get(device.secret)];
     const touches = (entry) => byId(trashed, entry) && (!isListed(entry) || isAhead(byId(trashed, entry), entry));
     const remove = async () => {
-      await device.vault.remove(trashed);
-      device.giveUp(trashed);
+      let isDone = false;
+      try {
+        await device.vault.remove(trashed);
+        isDone = true;
+        device.giveUp(trashed);
+      } finally {
+        // The server may have stored the deletion although its answer was lost.
+        const after = await this.#stored(device.secret);
+        const isGone = (entry) => byId(turn.before, entry) && !byId(after, entry);
+        const isLostOnly = (entry) => isDone && this.#hasNotice(device.secret) && byId(held, entry);
+        for (const entry of trashed) if (isGone(entry) || isLostOnly(entry)) this.#deleted.add(entry.id);
+      }
     };
     return this.#change(device, turn, remove, touches, (after) =>
       assert.ok(!after.some(touches), "deleted entry stays"),
@@ -259,12 +313,15 @@ export class World {
   async loseVault() {
     const { identity } = this.#vaults.get(this.#latestSecret);
     this.#lists.delete(identity.own.id);
+    this.#deleted.clear();
   }
 
   restoreBackup(_, { pick }) {
     const { id } = this.#vaults.get(this.#latestSecret).identity.own;
-    const list = this.#backups.at(-2 - pick)?.get(id);
-    if (list) this.#lists.set(id, list);
+    const { lists, deleted } = this.#backups.at(-2 - pick) ?? {};
+    if (!lists?.has(id)) return;
+    this.#lists.set(id, lists.get(id));
+    this.#deleted = new Set(deleted);
   }
 
   async deleteVault(device, turn) {
@@ -308,9 +365,11 @@ export class World {
     for (const entry of turn.before) {
       const copy = byId(moved, entry);
       assert.ok(covers(copy.item, entry.item) && copy.trashedOn === entry.trashedOn, "move loses a change");
+      assert.deepEqual(copy.item.tags, entry.item.tags, "move brings back a tag");
     }
     assert.deepEqual(await this.#stored(previous), [], "old secret still has entries");
     this.#vaults.get(previous).fate = "replaced";
+    this.#deleted.clear();
     this.#forget(device);
     [this.#latestSecret, device.secret, device.vault] = [secret, secret, next];
     await this.#checkView(device);
@@ -341,6 +400,7 @@ export class World {
   #changeOne(device, turn, candidates, action) {
     const entry = candidates[turn.pick % candidates.length];
     if (!entry) return;
+    const held = byId(device.held.get(device.secret), entry) ?? entry;
     let transform;
     const act = async () => (transform = await action(entry));
     return this.#change(
@@ -351,9 +411,9 @@ export class World {
       (after) => {
         const stored = byId(turn.before, entry);
         // If the server has gone back to an older revision, the two are combined, and neither note may be lost.
-        if (stored && isAhead(entry, stored))
+        if (stored && isAhead(held, stored))
           return assert.ok(hasNote(byId(after, entry).item, stored.item.note), "change overwrites a note");
-        const expected = transform(stored ?? entry);
+        const expected = transform(stored ?? held);
         assert.deepEqual(
           stateOf([byId(after, entry) ?? {}]),
           stateOf([{ id: entry.id, ...expected }]),
@@ -376,7 +436,7 @@ export class World {
       assert.deepEqual(stateOf(remnant.all), stateOf(device.held.get(device.secret)), "ending destroys the copy");
       device.ended.add(device.secret);
     }
-    device.vault = null;
+    device.lock();
     return true;
   }
 
@@ -386,15 +446,17 @@ export class World {
     const [stored, held] = [await this.#stored(secret), device.held.get(secret) ?? []];
     if (isCurrent || !isOnline) assert.equal(vault.isCopy, !isOnline, "does not say whether it shows a copy");
 
-    if (!isOnline) assert.deepEqual(stateOf(vault.all), stateOf(held), "offline copy is not what the device had");
-    else if (isCurrent) {
+    if (!isOnline)
+      return assert.deepEqual(stateOf(vault.all), stateOf(device.shown), "offline copy is not what the device had");
+    if (isCurrent) {
+      assert.ok(!vault.all.some(({ id }) => this.#deleted.has(id)), "deleted entry comes back");
       const isMissing = (entry) => byId(vault.missing, entry);
       const onServer = (entries) => stateOf(entries.filter((entry) => !isMissing(entry)));
       assert.deepEqual(onServer(vault.all), onServer(stored), "does not show the server's vault");
       for (const entry of vault.missing)
         assert.ok(isAhead(byId(held, entry), byId(stored, entry)), "calls a stored entry missing");
     }
-    for (const entry of held.filter((it) => isListed(it) || (stored.length === 0 && !this.#hasNotice(secret)))) {
+    for (const entry of held.filter(({ id }) => !this.#deleted.has(id))) {
       const isKept = byId(vault.all, entry) || vault.all.some(({ item }) => covers(item, entry.item));
       assert.ok(isKept, "device loses an entry that the server lacks");
       const now = byId(vault.all, entry);
@@ -405,10 +467,12 @@ export class World {
       assert.equal((await vault.codeOf(entry, NOW)).code, expected, "wrong code");
     }
     device.held.set(secret, vault.all);
+    device.shown = vault.all;
   }
 
-  /** Removes a device's copy of its vault, as the page does after it has ended that vault itself. */
+  /** Removes a device's copy of its vault and locks its tabs, as the page does after it has ended that vault itself. */
   #forget(device) {
+    this.lock(device, { allTabs: true });
     device.held.delete(device.secret);
     device.copies?.byVault.delete(device.secret);
   }
