@@ -27,6 +27,8 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await vault.lock();
   await vault.clickButton("Unlock with your passkey");
   await expect(vault.row("GitHub")).toBeVisible();
+  await vault.goTo("settings");
+  await expect(page.getByText("This passkey unlocks this vault.")).toBeVisible();
   // Includes the quotes, because random values may contain the same letters.
   expect(sent.map(decodeURIComponent).join("\n")).not.toMatch(/"(prf|results)"/);
   expect(sent.filter((request) => request.includes("wrapped_vault_id"))).toHaveLength(1);
@@ -141,8 +143,12 @@ test("offline copy shows codes without a network and is deleted at sign-out", as
   await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.expectStatus("Added");
+  await page.evaluate(() => {
+    navigator.storage.persist = async () => Boolean((navigator.storage.persisted = async () => true));
+  });
   await vault.useOffline(true);
   await vault.expectStatus("You can now open this vault offline.");
+  await expect(page.getByText("The browser has agreed to keep the copy.")).toBeVisible();
   await vault.add({ key: OTHER, issuer: "Later" });
   await vault.expectStatus("Added");
   expect(await storage(page)).toEqual({ workers: 1, caches: 1, databases: 1 });

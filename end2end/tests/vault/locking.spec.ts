@@ -374,6 +374,36 @@ test("write from before a lock neither shows its outcome nor blocks opening", SL
   expect((await inspect(page)).text).not.toContain("Moved Forgejo");
 });
 
+test("key that is typed over a restored draft does not get the settings of its link", SLOW, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.clock.install();
+  const secret = await createVault(visitor);
+  const form = await vault.openAddDialog();
+  await form.getByLabel("Setup key").fill(`otpauth://totp/Shop?secret=${OTHER}&algorithm=SHA256&digits=8&period=60`);
+  await form.getByLabel("Service").focus();
+  await expect(form.getByLabel("Setup key")).toHaveValue(OTHER);
+  await page.clock.fastForward("15:00");
+  await vault.openWith(secret);
+  await expect(form.getByLabel("Setup key")).toHaveValue(OTHER);
+
+  await vault.add({ key: "GEZDGNBVGY3TQOJQ", issuer: "Router" });
+
+  await vault.expectStatus("Added Router.");
+  expect((await vault.exportLinks()).at(-1)).toContain("&algorithm=SHA1&digits=6&period=30");
+});
+
+test("vault that looks locked after a failed reload stays locked", SLOW, async ({ visitor, monitor }) => {
+  const { vault, page } = visitor;
+  monitor.allowLostResponses();
+  await createVault(visitor);
+  await page.route("**/api/v1/vault/totps", (route) => route.abort());
+
+  await page.reload();
+
+  await vault.expectStatus("We can’t reach the server.");
+  expect((await inspect(page)).stored.session).toEqual([]);
+});
+
 test("link in a restored draft gets the note and the pin that are added to it", SLOW, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.clock.install();

@@ -1,5 +1,5 @@
 // One person changes their mind, is in a hurry, or has a bad connection or a wrong clock.
-import type { Route } from "@playwright/test";
+import type { Locator, Route } from "@playwright/test";
 import { check } from "../../../public/vault/otp.js";
 import { formatAnnotated } from "../../../public/vault/otpauth.js";
 import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
@@ -18,6 +18,13 @@ async function unlockWith({ vault, page }: Visitor, entries = [GITHUB]) {
   await vault.open();
   await vault.openWith(await storeVault(page.request, entries));
   await vault.expectOpen();
+}
+
+/** Clicks as the second half of a double click. */
+async function clickAgain(button: Locator) {
+  await button.hover();
+  await button.page().mouse.down({ clickCount: 2 });
+  await button.page().mouse.up({ clickCount: 2 });
 }
 
 test("key inherits nothing from a link that was cancelled or typed over", async ({ visitor }) => {
@@ -54,11 +61,40 @@ test("same key with other details is named, and stored as its owner chooses", SL
   );
   await expect(vault.dialog).toContainText("Counter: 3 in your vault, 50 in the new entry.");
   await expect(vault.dialog).toContainText("Name: GitHub in your vault, Forge in the new entry.");
+  await vault.dialog.getByLabel("What to do with Forge").selectOption("Keep both entries");
   await vault.submitImport();
   await vault.clickButton("Next code for Shop");
   expect(await vault.code("Shop")).toBe(hotpCode(OTHER, 50));
   await expect(vault.rows).toHaveText([/Forge/, /GitHub/, /Shop/]);
 });
+
+test(
+  "second half of a double click neither answers a question nor restores another entry",
+  SLOW,
+  async ({ visitor }) => {
+    const { vault, page } = visitor;
+    await unlockWith(visitor, [GITHUB, SHOP]);
+
+    await vault.add({ key: KEY, issuer: "Forge", digits: 8 });
+    await vault.expectStatus("Your vault already has this setup key");
+    await clickAgain(vault.dialog.getByRole("button", { name: "Add", exact: true }));
+    await vault.clickButton("Cancel");
+
+    for (const name of ["GitHub", "Shop"]) {
+      await vault.choose(name, "Move to trash");
+      await vault.expectStatus(`Moved ${name}`);
+    }
+    await vault.goTo("trash");
+    await vault.clickButton("Restore GitHub");
+    await expect(vault.trashRows).toHaveCount(1);
+    await clickAgain(page.getByRole("button", { name: "Restore Shop" }));
+
+    // Actions wait their turn, so this one ends after any that the clicks have started.
+    await vault.add({ key: "MFRGGZDFMZTWQ2LK", issuer: "Last" });
+    await vault.expectStatus("Added Last.");
+    await expect(vault.rows).toHaveText([/GitHub/, /Last/]);
+  },
+);
 
 test("import that does not fit says so beforehand, and stores nothing", SLOW, async ({ visitor }) => {
   const { vault, page } = visitor;
@@ -116,7 +152,7 @@ test("codes stay right when the clock is corrected, and the warning goes", SLOW,
   const { vault, page } = visitor;
   await page.addInitScript(() => {
     const now = Date.now.bind(Date);
-    Date.now = () => now() - (location.hash === "#corrected" ? 0 : 170_000);
+    Date.now = () => now() - (location.hash === "#corrected" ? 0 : 185_000);
   });
   await unlockWith(visitor);
   await vault.expectStatus("The clock of this device is 3 minutes slow.");
@@ -132,7 +168,7 @@ test(
   SLOW,
   async ({ visitor, portal }) => {
     const { vault, page } = visitor;
-    await unlockWith(visitor);
+    await unlockWith(visitor, [GITHUB, check({ ...SHOP, type: "hotp", counter: 3 })]);
     await vault.useOffline(true);
     await vault.expectStatus("You can now open this vault offline.");
     await vault.reload();
@@ -145,6 +181,8 @@ test(
       await page.reload();
 
       await vault.expectCode("GitHub", new TotpApp(KEY));
+      await vault.clickButton("Next code for Shop");
+      await vault.expectStatus("This entry gives no code while the server can’t be reached.");
       await vault.goTo("settings");
       await expect(vault.notices).toContainText("We can’t reach the server. You’re seeing a copy from");
       await page.getByRole("switch").click();

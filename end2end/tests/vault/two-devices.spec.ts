@@ -41,6 +41,17 @@ test("vault locks by itself after a replacement, and the new secret brings back 
   phone,
 }) => {
   await (await phone.openAddDialog()).getByLabel("Setup key").fill(OTHER);
+  // The phone's camera sees no QR code, which must not keep the vault from locking.
+  await phone.page.evaluate(() => {
+    const canvas = document.createElement("canvas");
+    navigator.mediaDevices.getUserMedia = async () => {
+      const stream = canvas.captureStream();
+      canvas.getContext("2d")?.fillRect(0, 0, 1, 1);
+      return stream;
+    };
+  });
+  await phone.clickButton("Scan a QR code");
+  await expect(phone.page.locator("video")).toBeVisible();
 
   const secret = await laptop.replaceSecret();
 
@@ -130,9 +141,35 @@ test("deleted vault leaves its copy to be read or removed, but only on request",
   await phone.clickButton("Remove the copy", phone.message);
   await phone.clickButton("Delete from this device", phone.dialog);
   await phone.expectStatus("The copy on this device was deleted.");
+  await expect(phone.page.getByText("This browser keeps an offline copy.")).toBeHidden();
   await phone.openWith(phone.secret);
   await phone.expectStatus("This vault was deleted.");
   await expect(phone.message.getByRole("button")).toHaveCount(0);
+});
+
+test("signing out asks before it deletes the copy of a deleted vault", SLOW, async ({ visitor, laptop, phone }) => {
+  const { account, page } = visitor;
+  await visitor.signInByEmail();
+  await laptop.open();
+  await keepCopy(laptop);
+  await phone.deleteVault();
+  await laptop.expectStatus("This device still has an offline copy");
+  const signOut = async () => {
+    await account.openMenu();
+    await page.getByRole("button", { name: "Sign out", exact: true }).click();
+    await expect(laptop.dialog).toContainText("this device may have the last copy");
+  };
+
+  await signOut();
+  await laptop.clickButton("Cancel");
+  await laptop.reload();
+  await laptop.openWith(laptop.secret);
+  await laptop.expectStatus("This device still has an offline copy");
+
+  await signOut();
+  await laptop.clickButton("Sign out and delete");
+  await page.waitForURL(/sign-in/);
+  await expect.poll(() => page.evaluate(() => indexedDB.databases())).toEqual([]);
 });
 
 test("device that meets only the new secret offers to remove the old copy", SLOW, async ({ laptop, phone }) => {
@@ -145,7 +182,7 @@ test("device that meets only the new secret offers to remove the old copy", SLOW
   await phone.clickButton("Remove the other copies");
   await phone.clickButton("Delete from this device", phone.dialog);
 
-  await phone.expectStatus("The copy on this device was deleted.");
+  await phone.expectStatus("The other copies were deleted.");
   await phone.lock();
   await phone.openWith(oldSecret);
   await phone.expectStatus("This vault’s secret was replaced.");

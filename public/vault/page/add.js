@@ -29,7 +29,7 @@ const modal = dialog("add");
 const questions = new Questions(modal);
 
 /** The link or the share from which the form was last filled in. @type {Item | null} */
-let filledFrom = null;
+export let filledFrom = null;
 
 /** Stands for one use of the dialog, in which a second submission is a double click. */
 let opening = {};
@@ -39,6 +39,11 @@ export function open() {
   clearMessages();
   modal.showModal();
   input("add-key").focus();
+}
+
+/** Continues with a form that was filled in from this link or share before the vault locked. @param {Item | null} item */
+export function resume(item) {
+  filledFrom = item;
 }
 
 /** If the key field now contains a complete link or share, fills in the other fields from it. */
@@ -77,7 +82,11 @@ async function readKey(text) {
 async function readForm() {
   const key = input("add-key").value.trim();
   if (key === "") throw new InputError("missing");
-  return isUri(key) || isMeantAsShare(key) ? withTyped(await readKey(key)) : fields.read("add", key);
+  if (isUri(key) || isMeantAsShare(key)) return withTyped(await readKey(key));
+
+  // The field fires no `change` for a key that was typed before the vault locked.
+  useOwnSettings(key);
+  return fields.read("add", key);
 }
 
 /** Returns the names that the user has typed, and otherwise these. @param {{ issuer: string, account: string }} names */
@@ -153,7 +162,8 @@ async function scan() {
 
 /** @param {string | null} text */
 async function readCode(text) {
-  if (text === null) return;
+  // The dialog may have been closed, or the vault locked, while the code was being read.
+  if (text === null || !modal.open) return;
   if (isMigration(text)) return importAll(text);
   const item = await readKey(text);
   fill(item);

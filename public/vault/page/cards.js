@@ -38,11 +38,27 @@ export function likelyCard() {
 export function showCard(card) {
   showOnly(document, "data-if-passkey", hasPasskey() ? "yes" : "no");
   show(card);
-  // Offline use is on if the page is cached. A browser that blocks storage refuses to say.
-  globalThis.caches?.keys().then(
-    ({ length }) => showOnly(document, "data-if-offline", length > 0 ? "yes" : "no"),
-    () => {},
-  );
+  void mentionOfflineCopy();
+}
+
+/** Returns whether this browser keeps an offline copy of any vault. */
+export async function hasOfflineCopy() {
+  try {
+    // Offline use is off unless the page is cached, and then its module need not be loaded.
+    if ((await caches.keys()).length === 0) return false;
+    const { copies } = await import("./offline.js");
+    return (await copies.fingerprints()).length > 0;
+  } catch {
+    // A browser that blocks storage refuses to say.
+    return false;
+  }
+}
+
+/** Says on the locked page whether this browser keeps an offline copy. */
+export async function mentionOfflineCopy() {
+  const hasCopy = await hasOfflineCopy();
+  for (const card of document.querySelectorAll(".vault-card"))
+    showOnly(card, "data-if-offline", hasCopy ? "yes" : "no");
 }
 
 /** Moves the focus to the field or the main button of the card that is shown. */

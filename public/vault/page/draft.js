@@ -6,7 +6,8 @@
  */
 import * as base64url from "../base64url.js";
 import * as gcm from "../gcm.js";
-import { IDLE_TIMEOUT_MS } from "../idle.js";
+import { IDLE_TIMEOUT_MS, after } from "../idle.js";
+import * as add from "./add.js";
 import { dialog, query } from "./dom.js";
 import * as edit from "./edit.js";
 import { currentToken, isTokenGone } from "./lock.js";
@@ -15,8 +16,9 @@ import { session } from "./storage.js";
 
 /**
  * @typedef {import("../vault.js").Entry} Entry
+ * @typedef {import("../otp.js").Item} Item
  * @typedef {import("../vault.js").Vault} Vault
- * @typedef {{ name: string, values: Record<string, string | boolean>, entry: Entry | null, isNoteUnlocked: boolean, hadFile: boolean }} Draft
+ * @typedef {{ name: string, values: Record<string, string | boolean>, entry: Entry | null, isNoteUnlocked: boolean, hadFile: boolean, filledFrom?: Item | null }} Draft
  *   `name` is that of the dialog, and `values` has its fields by id
  */
 
@@ -51,7 +53,7 @@ export function save(vault) {
   const successor = vault.ending?.successor;
   if (successor) {
     inherited = { successor, draft: read(name), token: currentToken() };
-    setTimeout(() => (inherited = null), IDLE_TIMEOUT_MS);
+    after(IDLE_TIMEOUT_MS, () => (inherited = null));
   } else {
     // If the draft cannot be saved, only report the error, because the vault must still lock.
     saving = encrypt(vault, read(name)).then((sealed) => store([...drafts, sealed]), reportError);
@@ -64,7 +66,7 @@ function read(name) {
   const { entry, isNoteUnlocked } = edit;
   const values = fieldsOf(name).map((field) => [field.id, field.type === "checkbox" ? field.checked : field.value]);
   const hadFile = query(HTMLElement, '[data-step="choose"]').hasAttribute("hidden");
-  return { name, values: Object.fromEntries(values), entry, isNoteUnlocked, hadFile };
+  return { name, values: Object.fromEntries(values), entry, isNoteUnlocked, hadFile, filledFrom: add.filledFrom };
 }
 
 /** @param {Vault} vault @param {Draft} draft */
@@ -93,11 +95,12 @@ export async function take(vault) {
  * @param {Draft} draft
  * @param {Vault} vault
  */
-export function restore({ name, values, entry, isNoteUnlocked, hadFile }, vault) {
+export function restore({ name, values, entry, isNoteUnlocked, hadFile, filledFrom = null }, vault) {
   // Reopen the revision that the user was editing, not the latest. If another device has changed the entry since,
   // saving then keeps that change.
   if (entry) edit.open({ ...entry, key: currentKey(vault, entry) }, isNoteUnlocked);
   else dialog(name).showModal();
+  add.resume(filledFrom);
 
   for (const field of fieldsOf(name)) {
     const value = values[field.id];

@@ -1,7 +1,7 @@
 // @ts-check
 /** The entry point of the vault page. It handles the locked page, and loads `open-vault.js` to open a vault. */
 import { run, waitForDetached } from "./actions.js";
-import { expectVault, focusCard, likelyCard, showCard } from "./cards.js";
+import { expectVault, focusCard, hasOfflineCopy, likelyCard, mentionOfflineCopy, showCard } from "./cards.js";
 import { onPress, query, show } from "./dom.js";
 import { loadMarkup } from "./markup.js";
 import { clearMessages, notify } from "./messages.js";
@@ -16,6 +16,9 @@ import * as storage from "./storage.js";
 const loadOpenVault = () => loadMarkup().then(() => import("./open-vault.js"));
 const loadPasskey = () => import("./passkey.js");
 const loadLock = () => import("./lock.js");
+
+/** Only the page of somebody who is signed in has this form. */
+const signOutForm = document.querySelector('form[action="/forms/sign-out"]');
 
 /** @param {string} secret @param {import("./open-vault.js").Source} source @param {import("./lock.js").Since} [since] */
 async function open(secret, source, since) {
@@ -58,10 +61,22 @@ async function removeFromBrowser() {
   notify("removed");
 }
 
+/**
+ * Holds back the form that signs out while this browser may keep offline copies, because signing out deletes them.
+ * @param {HTMLFormElement} form
+ */
+function askBeforeSignOut(form) {
+  form.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    const ask = () => loadOpenVault().then(({ confirmSignOut }) => confirmSignOut());
+    // Signing out must work even if the question cannot be loaded.
+    if (!(await hasOfflineCopy()) || (await ask().catch(() => true))) form.submit();
+  });
+}
+
 /** Forgets remembered passkeys that the account no longer has. This can only be checked while the user is signed in. */
 async function forgetRemovedPasskeys() {
-  const hasSession = document.querySelector('form[action="/forms/sign-out"]');
-  if (!hasSession || remembered.read().length === 0) return;
+  if (!signOutForm || remembered.read().length === 0) return;
 
   await (await loadPasskey()).accountPasskeys();
   if (!remembered.hasPasskey() && query(HTMLElement, "main").dataset.shown === "passkey") showCard(likelyCard());
@@ -73,7 +88,13 @@ async function resume() {
   const lock = await loadLock();
   const stored = await lock.resume();
   if (!stored) return;
-  await open(stored.secret, "stored", { token: lock.currentToken(), lastUse: stored.usedAt });
+  try {
+    await open(stored.secret, "stored", { token: lock.currentToken(), lastUse: stored.usedAt });
+  } catch (error) {
+    // The page now looks locked, so the next reload must not open the vault.
+    lock.lockTab();
+    throw error;
+  }
 }
 
 /**
@@ -124,6 +145,10 @@ function start() {
 
   // Ignore a failure, such as being offline. The browser then keeps its remembered passkeys until the next check.
   forgetRemovedPasskeys().catch(() => {});
+
+  if (signOutForm instanceof HTMLFormElement) askBeforeSignOut(signOutForm);
+  // Another tab may have stored or deleted a copy.
+  document.addEventListener("visibilitychange", mentionOfflineCopy);
 
   addEventListener("pageshow", ({ persisted }) => persisted && run(resume));
   void run(resume);

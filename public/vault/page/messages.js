@@ -37,13 +37,14 @@ export function interpolate(text, slots) {
 }
 
 /**
- * Returns a time span as text: up to 90 seconds in seconds, longer ones in minutes, rounded up.
+ * Returns a time span as text: up to 90 seconds in seconds, longer ones in minutes.
  * @param {number} secs
+ * @param {(n: number) => number} [round] a time to wait is rounded up
  */
-export function span(secs) {
+export function span(secs, round = Math.ceil) {
   const forms = query(HTMLTemplateElement, "template[data-forms]").dataset.forms?.split("|") ?? [];
   const long = secs > 90;
-  const n = Math.ceil(long ? secs / 60 : secs);
+  const n = round(long ? secs / 60 : secs);
   return interpolate(forms[(long ? 2 : 0) + (n === 1 ? 0 : 1)] ?? "", { n });
 }
 

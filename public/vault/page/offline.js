@@ -67,6 +67,28 @@ export async function turnOn(vault) {
   }
 }
 
+/** Returns whether the browser has promised not to delete the copies by itself (Storage Standard §5). */
+export const isPersistent = async () => (await navigator.storage?.persisted?.().catch(() => false)) ?? false;
+
+/** Asks the browser for that promise, if offline use is on. Firefox asks the user, so this may never finish. */
+export async function requestPersistence() {
+  if (await isOn()) await navigator.storage?.persist?.().catch(() => false);
+}
+
+/**
+ * Returns whether the server is known to have all that the offline copies hold.
+ * @param {Vault | null} open `null` while the vault is locked, when nothing is known about the copies
+ */
+export async function isAllOnServer(open) {
+  if (!open) return false;
+  await open.refresh();
+  return !open.isCopy && open.missing.length === 0 && !(await hasOtherCopies(open));
+}
+
+/** @param {Vault} open */
+export const hasOtherCopies = async ({ identity }) =>
+  (await copies.fingerprints()).some((fingerprint) => fingerprint !== identity.fingerprint);
+
 /** Deletes the stored page and the copies of all vaults. */
 export async function turnOff() {
   await (await registration())?.unregister();

@@ -1,6 +1,6 @@
 // @ts-check
 /** Opens and closes a vault, and connects its list to its dialogs. */
-import { Ended, InputError } from "../error.js";
+import { ApiError, Ended, InputError } from "../error.js";
 import { Server } from "../server.js";
 import { Vault } from "../vault.js";
 import { detach, run, waitForRunning } from "./actions.js";
@@ -8,6 +8,7 @@ import * as add from "./add.js";
 import { expectVault, focusCard, likelyCard, noteDeleted, showCard } from "./cards.js";
 import { confirm } from "./confirm.js";
 import { closeDialogs, dialog, input, onPress, onSubmit, query, show } from "./dom.js";
+import { ignoreDoubleClicks } from "./double-click.js";
 import * as draft from "./draft.js";
 import { openMenu } from "./entry-menu.js";
 import { erase } from "./erase.js";
@@ -23,7 +24,7 @@ import { explainEnding, offerToRemoveOthers } from "./remnants.js";
 import { chooseNewSecret, finishReplacement } from "./replace-secret.js";
 import * as search from "./search.js";
 import { clearSecret } from "./secret-form.js";
-import { events, setVault, vault, withUnlock, withVault } from "./session.js";
+import { check, events, setVault, vault, withUnlock, withVault } from "./session.js";
 import * as settings from "./settings.js";
 import { Sidebar, isShare } from "./sidebar.js";
 import * as status from "./status.js";
@@ -82,8 +83,10 @@ function render() {
 
 /** Shows the outcome of a check with the server. Most checks find no change, and then leave the list alone. */
 function onCheck() {
-  if (vault?.all === rendered) status.render(vault);
-  else render();
+  if (vault?.all === rendered) {
+    status.render(vault);
+    void settings.renderOffline();
+  } else render();
   warnAboutClock();
 }
 
@@ -92,7 +95,7 @@ function warnAboutClock() {
   const before = clockMessage;
   clockMessage = skew() === 0 ? null : skew() > 0 ? "clock-ahead" : "clock-behind";
   if (clockMessage === before) return;
-  if (clockMessage) notify(clockMessage, { span: span(Math.abs(skew())) });
+  if (clockMessage) notify(clockMessage, { span: span(Math.abs(skew()), Math.round) });
   else document.querySelector(`[data-message="${before}"]`)?.remove();
 }
 
@@ -170,6 +173,7 @@ async function enter(loaded, since) {
   // Load the icons after the first codes are shown. If they never arrive, the entries keep their initial letters.
   requestAnimationFrame(() => setTimeout(() => loadIcons().then(redraw, () => {})));
 
+  void settings.keepOfflineCopy();
   warnAboutClock();
   if (unfinished) draft.restore(unfinished, loaded);
   if (loaded.isReplacing && !loaded.isCopy)
@@ -238,8 +242,15 @@ async function copy(row) {
 
 /** Gets the next code of an HOTP entry, and copies it. @param {Row} row */
 function press(row) {
+  // Answer at once if the server is known to be away. The check finds out whether it is back for the next press.
+  if (vault?.isCopy && !vault.isRemnant) {
+    void check();
+    return notify("counter-offline");
+  }
   return withVault(async (open) => {
-    const { code, counter } = await open.press(row.entry);
+    const { code, counter } = await open.press(row.entry).catch((error) => {
+      throw error instanceof ApiError && error.kind === "offline" ? new InputError("counter-offline") : error;
+    });
     row.showCode(code, counter);
     await copy(row);
   }, row);
@@ -318,6 +329,11 @@ async function askAndDelete(open) {
   });
 }
 
+/** Returns whether to go on with signing out, which deletes the offline copies. Asks if one of them may be the last. */
+export async function confirmSignOut() {
+  return (await offline.isAllOnServer(vault).catch(() => false)) || confirm("sign-out");
+}
+
 /** Reads a picture that is pasted anywhere on the page. @param {ClipboardEvent} event */
 function onPaste(event) {
   const picture = [...(event.clipboardData?.files ?? [])].find(({ type }) => type.startsWith("image/"));
@@ -338,6 +354,7 @@ onPress("lock", () => {
   lock.lockAllTabs();
   close();
 });
+ignoreDoubleClicks();
 search.start(list, choose);
 order.start(list);
 document.addEventListener("paste", onPaste);

@@ -8,13 +8,14 @@
  */
 import * as base64url from "../base64url.js";
 import { ApiError, InputError } from "../error.js";
+import { identify } from "../identity.js";
 import { unwrap, wrap } from "../wrapping.js";
 import { abandonable } from "./actions.js";
 import { currentToken, isTokenGone } from "./lock.js";
 import { notify } from "./messages.js";
 import * as remembered from "./remembered.js";
 
-/** @typedef {{ credential_id: string, name?: string, transports: AuthenticatorTransport[], wrapped_vault_id: string | null }} Passkey */
+/** @typedef {{ credential_id: string, name?: string, transports: AuthenticatorTransport[], wrapped_vault_id: string | null, vault?: string }} Passkey */
 /**
  * A passkey's PRF output (`secret`), and the secret of the vault that it opens (`uuid`). `uuid` is `null` if the
  * passkey is not linked, or if `wrapped` cannot be decrypted.
@@ -57,7 +58,7 @@ export async function secretOf(keys, token) {
   // Decrypting can fail even with the right passkey, because browsers do not always return the same PRF output for it.
   if (uuid === null) throw new InputError("passkey-other-answer");
 
-  remember(withId(keys, id), token);
+  await rememberVault(keys, id, uuid, token);
   return uuid;
 }
 
@@ -70,8 +71,18 @@ export function remember(keys, token) {
   if (!isTokenGone(token)) remembered.add(keys);
 }
 
-/** @param {Passkey[]} keys @param {string} id */
-const withId = (keys, id) => keys.filter(({ credential_id }) => credential_id === id);
+/**
+ * Remembers one of the passkeys, and which vault it unlocks.
+ * @param {Passkey[]} keys
+ * @param {string} id of the passkey
+ * @param {string} uuid the vault's secret
+ * @param {string | null} token see `remember`
+ */
+async function rememberVault(keys, id, uuid, token) {
+  const { fingerprint } = await identify(uuid);
+  const used = keys.filter(({ credential_id }) => credential_id === id).map((key) => ({ ...key, vault: fingerprint }));
+  remember(used, token);
+}
 
 /**
  * Prompts for one of the passkeys, and uses its PRF output to decrypt the vault secret that is linked to it, if any.
@@ -94,7 +105,8 @@ export async function writeLink({ id, secret, wrapped }, uuid) {
   const token = currentToken();
   const wrapped_vault_id = base64url.encode(await wrap(secret, uuid));
   await change("PUT", { credential_id: id, wrapped_vault_id, replaces: wrapped });
-  remember(withId((await accountPasskeys()) ?? [], id), token);
+  const keys = ((await accountPasskeys()) ?? []).filter((key) => key.wrapped_vault_id === wrapped_vault_id);
+  await rememberVault(keys, id, uuid, token);
 }
 
 /** Stops a passkey from unlocking its vault. @param {Passkey} key */

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * The passkeys that this browser remembers, so that they can open a vault without signing in. Each is stored with its
- * encrypted vault secret.
+ * encrypted vault secret and, once this browser has used it, with the fingerprint of its vault.
  */
 import { local } from "./storage.js";
 
@@ -25,13 +25,16 @@ export const reconcile = (accountPasskeys) =>
 
 export const clear = () => write([]);
 
+/** Returns the fingerprint of the vault that a passkey unlocks, unless its link has changed since. @param {Passkey} key */
+export const vaultOf = ({ wrapped_vault_id }) => read().find((key) => key.wrapped_vault_id === wrapped_vault_id)?.vault;
+
 /** @param {Passkey[]} keys @param {Passkey} key */
 const includes = (keys, key) => keys.some(({ credential_id }) => credential_id === key.credential_id);
 
 /** @param {Passkey[]} keys */
 function write(keys) {
   // Leave out the passkeys' names. They are personal, and need not stay in the browser after the session ends.
-  const nameless = keys.map(({ name: _, ...key }) => key);
+  const nameless = keys.map(({ name: _, ...key }) => ({ vault: vaultOf(key), ...key }));
   if (keys.length > 0) local.write(NAME, nameless);
   else local.remove(NAME);
 }

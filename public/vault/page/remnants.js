@@ -7,7 +7,7 @@ import { InputError } from "../error.js";
 import { Server } from "../server.js";
 import { Vault } from "../vault.js";
 import { run } from "./actions.js";
-import { focusCard, noteDeleted, showCard } from "./cards.js";
+import { focusCard, mentionOfflineCopy, noteDeleted, showCard } from "./cards.js";
 import { confirm } from "./confirm.js";
 import { notify, text } from "./messages.js";
 import { copies } from "./offline.js";
@@ -34,7 +34,7 @@ export async function explainEnding(ended, enter) {
     await (remnant ? run(() => enter(remnant)) : explainEnding(ended, enter));
   }
   async function remove() {
-    if (!(await removeCopies([fingerprint], text(event)))) await explainEnding(ended, enter);
+    if (!(await removeCopies([fingerprint], text(event), "offline-off"))) await explainEnding(ended, enter);
   }
   notify(`ended-${event}`, {}, hasRemnant ? { name: "remnant", then: [open, remove] } : undefined);
 }
@@ -59,15 +59,22 @@ async function unlockRemnant(fingerprint) {
  */
 export function offerToRemoveOthers(before, open) {
   if (before.length === 0 || before.includes(open.identity.fingerprint)) return;
-  notify("other-copies", {}, { name: "remove-others", then: () => removeCopies(before, text("other-copies")) });
+  const remove = () => removeCopies(before, text("other-copies"), "others-removed");
+  notify("other-copies", {}, { name: "remove-others", then: remove });
 }
 
-/** Asks the user, and returns whether the copies were removed. @param {string[]} fingerprints @param {string} detail */
-async function removeCopies(fingerprints, detail) {
+/**
+ * Asks the user, and returns whether the copies were removed.
+ * @param {string[]} fingerprints
+ * @param {string} detail
+ * @param {string} message reports the removal
+ */
+async function removeCopies(fingerprints, detail, message) {
   if (!(await confirm("discard", detail))) return false;
   await run(async () => {
     for (const fingerprint of fingerprints) await copies.remove(fingerprint);
-    notify("offline-off");
+    await mentionOfflineCopy();
+    notify(message);
   });
   return true;
 }

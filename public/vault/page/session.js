@@ -75,7 +75,8 @@ export async function check() {
   isChecking = true;
   await open.refresh().catch((error) => error instanceof Ended || reportError(error));
   [isChecking, checkedAt] = [false, Date.now()];
-  await waitForRunning();
+  // An action can wait for the user indefinitely, for example at the camera. That must not keep an ended vault open.
+  if (!open.ending || open.isRemnant || open.isDeletedHere) await waitForRunning();
   if (vault === open) events.dispatchEvent(new Event("check"));
 }
 

@@ -9,6 +9,7 @@ import { currentToken } from "./lock.js";
 import { notify, text } from "./messages.js";
 import * as offline from "./offline.js";
 import * as passkey from "./passkey.js";
+import * as remembered from "./remembered.js";
 import { vault, withUnlock, withVault } from "./session.js";
 import { showSecret } from "./sheet.js";
 
@@ -23,8 +24,18 @@ export const oldEntriesOf = ({ entries }) => entries.filter(({ format, error }) 
 /** @param {Vault} open */
 export async function render(open) {
   query(HTMLElement, "[data-old]").hidden = oldEntriesOf(open).length === 0;
-  input("offline").checked = await offline.isOn();
+  await renderOffline();
 }
+
+/** Shows whether offline use is on, and whether the browser has agreed to keep the copy. */
+export async function renderOffline() {
+  const [isOn, isPersistent] = await Promise.all([offline.isOn(), offline.isPersistent()]);
+  input("offline").checked = isOn;
+  showOnly(document, "data-if-storage", isOn ? (isPersistent ? "persistent" : "temporary") : "none");
+}
+
+/** Asks the browser to keep the offline copy. A browser that has refused may agree once the page is used more. */
+export const keepOfflineCopy = () => offline.requestPersistence().then(renderOffline);
 
 /** Loads and shows the passkeys of the account. */
 export async function renderPasskeys() {
@@ -47,7 +58,7 @@ function rowOf(key) {
   const row = copyOf("template[data-passkey-row]");
   const name = key.name ?? "";
   query(HTMLElement, "[data-name]", row).textContent = name;
-  showOnly(row, "data-if-linked", key.wrapped_vault_id ? "yes" : "no");
+  showOnly(row, "data-if-linked", linkOf(key));
 
   for (const [press, act] of Object.entries({ "use-passkey": use, "stop-using": stopUsing })) {
     const button = query(HTMLElement, `[data-press="${press}"]`, row);
@@ -55,6 +66,14 @@ function rowOf(key) {
     button.addEventListener("click", () => act(key));
   }
   return row;
+}
+
+/** Says which vault a passkey unlocks. This browser knows that only if it has used the passkey. @param {Passkey} key */
+function linkOf(key) {
+  if (!key.wrapped_vault_id) return "no";
+  const fingerprint = remembered.vaultOf(key);
+  if (!fingerprint) return "unknown";
+  return fingerprint === vault?.identity.fingerprint ? "here" : "elsewhere";
 }
 
 /**
@@ -90,14 +109,13 @@ async function turnOfflineOn(open) {
   const keys = await passkey.linkedPasskeys().catch(() => null);
   if (keys) passkey.remember(keys, token);
   notify("offline-on");
+  void keepOfflineCopy();
 }
 
 /** @param {Vault} open */
 async function turnOfflineOff(open) {
-  await open.refresh();
-  const hasOthers = (await offline.copies.fingerprints()).some((it) => it !== open.identity.fingerprint);
-  const isOnServer = !open.isCopy && open.missing.length === 0 && !hasOthers;
-  if (!isOnServer && !(await confirm("discard", hasOthers ? text("other-copies") : ""))) return;
+  const detail = (await offline.hasOtherCopies(open)) ? text("other-copies") : "";
+  if (!(await offline.isAllOnServer(open)) && !(await confirm("discard", detail))) return;
 
   await offline.turnOff();
   notify("offline-off");

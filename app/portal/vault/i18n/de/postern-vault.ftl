@@ -46,6 +46,7 @@ vault-saved = Ich habe ihn gespeichert
 vault-sheet-title = Tresor bei { $portal }
 vault-sheet-for = Geben Sie diesen Geheimcode auf der Seite „Tresor“ oder im Programm open2fa ein.
 vault-search = Tresor durchsuchen
+    .placeholder = Suchen
     .hint = Die Eingabetaste kopiert den ersten Code.
 vault-countdown = Neue Codes in { $time }
 vault-add = Eintrag hinzufügen
@@ -63,7 +64,9 @@ vault-relink = Dieser Passkey entsperrt einen anderen Tresor
     .text = Ein Passkey kann nur einen Tresor entsperren. Wenn Sie diesen Passkey hier verwenden, entsperrt er den anderen Tresor nicht mehr. Für den anderen Tresor brauchen Sie dann dessen Geheimcode oder einen weiteren Passkey.
     .confirm = Für diesen Tresor verwenden
 vault-offline = Auf diesem Gerät offline nutzen
-    .text = Dieser Browser behält eine verschlüsselte Kopie Ihres Tresors, bis Sie sich abmelden.
+    .text = Dieser Browser behält eine verschlüsselte Kopie Ihres Tresors, die beim Abmelden gelöscht wird. HOTP-Einträge liefern offline keine Codes.
+    .persistent = Der Browser hat zugesagt, die Kopie aufzubewahren.
+    .temporary = Der Browser hat nicht zugesagt, die Kopie aufzubewahren. Er kann sie löschen, wenn der Speicher knapp wird, und Safari tut das nach sieben Tagen ohne Besuch. Um das zu verhindern, fügen Sie diese Seite zum Home-Bildschirm hinzu oder installieren Sie sie als App.
 vault-lock = Tresor sperren
 vault-unlock = Entsperren Sie Ihren Tresor
     .text = Geben Sie den Geheimcode ein, den Sie gespeichert haben.
@@ -184,6 +187,7 @@ vault-in-trash =
        *[other] { $count } Einträge werden endgültig gelöscht.
     }
 vault-passkeys = Passkeys
+    .linked-here = Dieser Passkey entsperrt diesen Tresor.
     .linked = Dieser Passkey entsperrt einen Tresor, wir können aber nicht erkennen, welchen. Wenn er den gerade geöffneten Tresor nicht entsperrt, wählen Sie „Für diesen Tresor verwenden“.
     .not-linked = Dieser Passkey kann Ihren Tresor noch nicht entsperren.
     .signed-out = Melden Sie sich an, um zu wählen, welche Passkeys Ihren Tresor entsperren.
@@ -475,7 +479,9 @@ vault-note-step-up = Bestätigen Sie zuerst mit Ihrem Passkey.
 vault-note-passkey-added = Dieser Passkey entsperrt jetzt Ihren Tresor.
     .text = Bewahren Sie auch den Geheimcode auf, falls Sie den Passkey verlieren.
 vault-note-offline-on = Sie können diesen Tresor jetzt offline öffnen.
-    .text = Dieser Browser behält eine verschlüsselte Kopie, bis Sie dies ausschalten oder sich abmelden.
+vault-note-others-removed = Die anderen Kopien wurden gelöscht.
+vault-note-counter-offline = Dieser Eintrag liefert keinen Code, solange der Server nicht erreichbar ist.
+    .text = Sein Zähler liegt auf dem Server, damit nie zwei Geräte denselben Code verwenden. Prüfen Sie Ihre Internetverbindung und versuchen Sie es noch einmal.
 vault-note-offline-off = Die Kopie auf diesem Gerät wurde gelöscht.
 vault-note-no-offline = Dieser Browser kann den Tresor nicht speichern.
     .text = Prüfen Sie Ihre Internetverbindung. In einem privaten Fenster oder in einem alten Browser ist die Offline-Nutzung nicht möglich.
@@ -504,6 +510,8 @@ vault-other-copies = Dieser Browser hat auch Offline-Kopien für andere Geheimco
 vault-discard = Von diesem Gerät löschen?
     .text = Das lässt sich nicht rückgängig machen, und dieses Gerät hat vielleicht die letzte Kopie. Exportieren Sie zuerst die Einträge, die Sie noch brauchen.
     .confirm = Von diesem Gerät löschen
+vault-sign-out = Abmelden und die Offline-Kopie löschen?
+    .confirm = Abmelden und löschen
 vault-missing =
     { $count ->
         [one] Dieses Gerät hat 1 Eintrag, der auf dem Server fehlt:

@@ -46,6 +46,7 @@ vault-saved = I’ve saved it
 vault-sheet-title = Vault at { $portal }
 vault-sheet-for = Enter this secret on the vault page or in the open2fa program.
 vault-search = Search your vault
+    .placeholder = Search your vault
     .hint = Press Enter to copy the first code.
 vault-countdown = New codes in { $time }
 vault-add = Add entry
@@ -63,7 +64,9 @@ vault-relink = This passkey unlocks another vault
     .text = A passkey can unlock only one vault. If you use this passkey here, it will stop unlocking the other vault. To open the other vault, you’ll then need its secret or another passkey.
     .confirm = Use for this vault
 vault-offline = Use offline on this device
-    .text = This browser keeps an encrypted copy of your vault until you sign out.
+    .text = This browser keeps an encrypted copy of your vault, which is deleted when you sign out. HOTP entries give no codes offline.
+    .persistent = The browser has agreed to keep the copy.
+    .temporary = The browser hasn’t agreed to keep the copy. It may delete the copy when space runs low, and Safari does so after seven days without a visit. To prevent that, add this page to your home screen or install it as an app.
 vault-lock = Lock vault
 vault-unlock = Unlock your vault
     .text = Enter the vault secret that you have saved.
@@ -185,6 +188,7 @@ vault-in-trash =
        *[other] { $count } entries will be deleted permanently.
     }
 vault-passkeys = Passkeys
+    .linked-here = This passkey unlocks this vault.
     .linked = This passkey unlocks a vault, but we can’t tell which vault. If it doesn’t unlock the vault that is open now, select “Use for this vault”.
     .not-linked = This passkey can’t unlock your vault yet.
     .signed-out = Sign in to choose which passkeys unlock your vault.
@@ -476,7 +480,9 @@ vault-note-step-up = Confirm with your passkey first.
 vault-note-passkey-added = This passkey now unlocks your vault.
     .text = Keep the vault secret too, in case you lose the passkey.
 vault-note-offline-on = You can now open this vault offline.
-    .text = This browser keeps an encrypted copy until you turn this off or sign out.
+vault-note-others-removed = The other copies were deleted.
+vault-note-counter-offline = This entry gives no code while the server can’t be reached.
+    .text = Its counter is stored on the server, so that no two devices use the same code. Check your connection and try again.
 vault-note-offline-off = The copy on this device was deleted.
 vault-note-no-offline = This browser can’t store the vault.
     .text = Check your connection. Offline use doesn’t work in private windows or old browsers.
@@ -505,6 +511,8 @@ vault-other-copies = This browser also keeps offline copies for other vault secr
 vault-discard = Delete from this device?
     .text = You can’t undo this, and this device may have the last copy. If you still need any of these entries, export them first.
     .confirm = Delete from this device
+vault-sign-out = Sign out and delete the offline copy?
+    .confirm = Sign out and delete
 vault-missing =
     { $count ->
         [one] This device has 1 entry that is missing on the server:

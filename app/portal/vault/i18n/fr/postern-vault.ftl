@@ -46,6 +46,7 @@ vault-saved = Je l’ai enregistré
 vault-sheet-title = Coffre sur { $portal }
 vault-sheet-for = Saisissez ce code secret sur la page du coffre ou dans le programme open2fa.
 vault-search = Rechercher dans le coffre
+    .placeholder = Rechercher
     .hint = Appuyez sur Entrée pour copier le premier code.
 vault-countdown = Nouveaux codes dans { $time }
 vault-add = Ajouter une entrée
@@ -63,7 +64,9 @@ vault-relink = Cette clé d’accès déverrouille un autre coffre
     .text = Une clé d’accès ne peut déverrouiller qu’un seul coffre. Si vous utilisez cette clé ici, elle ne déverrouillera plus l’autre coffre. Pour ouvrir l’autre coffre, il vous faudra alors son code secret ou une autre clé d’accès.
     .confirm = Utiliser pour ce coffre
 vault-offline = Utiliser hors ligne sur cet appareil
-    .text = Ce navigateur garde une copie chiffrée de votre coffre jusqu’à votre déconnexion.
+    .text = Ce navigateur garde une copie chiffrée de votre coffre, qui est supprimée à votre déconnexion. Les entrées HOTP ne donnent pas de code hors ligne.
+    .persistent = Le navigateur a accepté de conserver la copie.
+    .temporary = Le navigateur n’a pas accepté de conserver la copie. Il peut la supprimer s’il manque d’espace, et Safari le fait après sept jours sans visite. Pour l’éviter, ajoutez cette page à votre écran d’accueil ou installez-la comme application.
 vault-lock = Verrouiller le coffre
 vault-unlock = Déverrouillez votre coffre
     .text = Saisissez le code secret que vous avez enregistré.
@@ -184,6 +187,7 @@ vault-in-trash =
        *[other] { $count } entrées seront définitivement supprimées.
     }
 vault-passkeys = Clés d’accès
+    .linked-here = Cette clé d’accès déverrouille ce coffre.
     .linked = Cette clé d’accès déverrouille un coffre, mais nous ne pouvons pas savoir lequel. Si elle ne déverrouille pas le coffre actuellement ouvert, choisissez « Utiliser pour ce coffre ».
     .not-linked = Cette clé d’accès ne peut pas encore déverrouiller votre coffre.
     .signed-out = Connectez-vous pour choisir les clés d’accès qui déverrouillent votre coffre.
@@ -475,7 +479,9 @@ vault-note-step-up = Confirmez d’abord avec votre clé d’accès.
 vault-note-passkey-added = Cette clé d’accès déverrouille désormais votre coffre.
     .text = Conservez aussi le code secret du coffre, au cas où vous perdriez la clé d’accès.
 vault-note-offline-on = Vous pouvez maintenant ouvrir ce coffre hors ligne.
-    .text = Ce navigateur garde une copie chiffrée jusqu’à ce que vous désactiviez cette option ou vous déconnectiez.
+vault-note-others-removed = Les autres copies ont été supprimées.
+vault-note-counter-offline = Cette entrée ne donne pas de code tant que le serveur est injoignable.
+    .text = Son compteur est stocké sur le serveur, pour que deux appareils n’utilisent jamais le même code. Vérifiez votre connexion Internet et réessayez.
 vault-note-offline-off = La copie sur cet appareil a été supprimée.
 vault-note-no-offline = Ce navigateur ne peut pas stocker le coffre.
     .text = Vérifiez votre connexion Internet. Cette fonction n’est disponible ni en navigation privée ni dans les anciens navigateurs.
@@ -504,6 +510,8 @@ vault-other-copies = Ce navigateur garde aussi des copies hors ligne pour d’au
 vault-discard = Supprimer de cet appareil ?
     .text = Cette action est irréversible, et cet appareil a peut-être la dernière copie. Exportez d’abord les entrées dont vous avez encore besoin.
     .confirm = Supprimer de cet appareil
+vault-sign-out = Se déconnecter et supprimer la copie hors ligne ?
+    .confirm = Se déconnecter et supprimer
 vault-missing =
     { $count ->
         [one] Cet appareil a 1 entrée qui manque sur le serveur :

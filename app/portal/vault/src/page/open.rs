@@ -52,7 +52,7 @@ fn Navigation() -> impl IntoView {
                 <Mark />
                 <p aria-hidden="true">{t!("vault-heading")}</p>
                 <button type="button" class="button filled compact" aria-label=t!("vault-add") data-press="show-add">
-                    <Icon name=IconName::Plus />{t!("vault-add", "short")}
+                    <Icon name=IconName::Plus /><span>{t!("vault-add", "short")}</span>
                 </button>
                 <button type="button" class="vault-icon-button" aria-label=t!("vault-menu") aria-expanded="false">
                     <Icon name=IconName::Menu />
@@ -112,7 +112,7 @@ fn Toolbar() -> impl IntoView {
                     id="search"
                     type="search"
                     aria-label=t!("vault-search")
-                    placeholder=t!("vault-search")
+                    placeholder=t!("vault-search", "placeholder")
                     aria-describedby="search-hint"
                     autocomplete="off"
                     autocapitalize="off"

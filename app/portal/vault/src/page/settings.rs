@@ -6,6 +6,10 @@ use super::controls::{ConfirmDialog, Dialog, SecretForm, VaultButton};
 
 #[component]
 pub fn Settings() -> impl IntoView {
+    let storage = view! {
+        <p class="item-facts" data-if-storage="persistent" hidden=true>{t!("vault-offline", "persistent")}</p>
+        <p class="item-facts" data-if-storage="temporary" hidden=true>{t!("vault-offline", "temporary")}</p>
+    };
     view! {
         <div class="vault-view-head"><h2>{t!("vault-settings")}</h2></div>
         <Passkeys />
@@ -26,7 +30,7 @@ pub fn Settings() -> impl IntoView {
             <Setting icon=IconName::Upload words=message!("vault-back-up")>
                 <VaultButton press="show-export" label=t!("vault-back-up", "button") kind=Kind::Outlined />
             </Setting>
-            <Setting icon=IconName::Offline words=message!("vault-offline")>
+            <Setting icon=IconName::Offline words=message!("vault-offline") status=storage.into_any()>
                 <input type="checkbox" class="vault-switch" role="switch" id="offline" aria-label=t!("vault-offline") autocomplete="off" />
             </Setting>
             <Setting icon=IconName::ShieldCheck words=message!("vault-convert-all") attr:data-old="">
@@ -42,11 +46,16 @@ pub fn Settings() -> impl IntoView {
 }
 
 #[component]
-fn Setting(icon: IconName, words: Message, children: Children) -> impl IntoView {
+fn Setting(
+    icon: IconName,
+    words: Message,
+    #[prop(optional)] status: Option<AnyView>,
+    children: Children,
+) -> impl IntoView {
     view! {
         <li class="item">
             <span class="item-icon"><Icon name=icon /></span>
-            <div class="item-words"><strong>{words.title}</strong><p class="item-facts">{words.text}</p></div>
+            <div class="item-words"><strong>{words.title}</strong><p class="item-facts">{words.text}</p>{status}</div>
             <div class="item-actions">{children()}</div>
         </li>
     }
@@ -74,12 +83,13 @@ fn Passkeys() -> impl IntoView {
                 <span class="item-icon"><Icon name=IconName::Key /></span>
                 <div class="item-words">
                     <strong translate="no" data-name=""></strong>
-                    <p class="item-facts" data-if-linked="yes">{t!("vault-passkeys", "linked")}</p>
-                    <p class="item-facts" data-if-linked="no">{t!("vault-passkeys", "not-linked")}</p>
+                    <p class="item-facts" data-if-linked="here">{t!("vault-passkeys", "linked-here")}</p>
+                    <p class="item-facts" data-if-linked="unknown">{t!("vault-passkeys", "linked")}</p>
+                    <p class="item-facts" data-if-linked="no elsewhere">{t!("vault-passkeys", "not-linked")}</p>
                 </div>
                 <div class="item-actions">
-                    <VaultButton press="use-passkey" label=t!("vault-use-passkey") kind=Kind::Outlined />
-                    <VaultButton press="stop-using" label=t!("vault-stop-using", "confirm") kind=Kind::Outlined attr:data-if-linked="yes" />
+                    <VaultButton press="use-passkey" label=t!("vault-use-passkey") kind=Kind::Outlined attr:data-if-linked="no elsewhere unknown" />
+                    <VaultButton press="stop-using" label=t!("vault-stop-using", "confirm") kind=Kind::Outlined attr:data-if-linked="here elsewhere unknown" />
                 </div>
             </li>
         </template>
@@ -101,6 +111,9 @@ pub fn SettingsDialogs() -> impl IntoView {
             <p class="quiet">{t!("vault-remove-copy", "text")}</p>
         </ConfirmDialog>
         <ConfirmDialog name="discard" title=t!("vault-discard") label=t!("vault-discard", "confirm")>
+            <p class="dialog-warning">{t!("vault-discard", "text")}</p>
+        </ConfirmDialog>
+        <ConfirmDialog name="sign-out" title=t!("vault-sign-out") label=t!("vault-sign-out", "confirm")>
             <p class="dialog-warning">{t!("vault-discard", "text")}</p>
         </ConfirmDialog>
         <ReplacementDialogs />
