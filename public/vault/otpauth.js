@@ -103,12 +103,13 @@ function typeOf(type, issuer, params) {
 /**
  * Returns whether a query was copied from the raw source of an email. There, `=` is written as `=3D` (RFC 2045 §6.7),
  * and `3D` would be read as the start of the key. A real key can also start with `3D`, so a second sign is needed:
- * another `=3D`, or a key that has a usual length without those two characters.
+ * another `=3D` or, if there is no other parameter, a key that has a usual length without those two characters.
  * @param {string} query
  */
 function isQuotedPrintable(query) {
   const key = /secret=3D(\w*)/u.exec(query)?.[1];
-  return key !== undefined && (query.replaceAll("secret=3D", "").includes("=3D") || key.length % 16 === 0);
+  const others = query.replaceAll("secret=3D", "");
+  return key !== undefined && (others.includes("=3D") || (!others.includes("=") && key.length % 16 === 0));
 }
 
 /**

@@ -213,11 +213,13 @@ fn parse_number(text: &str, default: u64, (min, max): (u64, u64)) -> Option<u64>
 }
 
 /// Returns whether a query was copied from the source of an email, where `=` is written as `=3D` (RFC 2045 §6.7). A real
-/// key can start with `3D` too, so a second sign is needed: another `=3D`, or a usual length without those characters.
+/// key can start with `3D` too, so a second sign is needed: another `=3D` or, if there is no other parameter, a usual
+/// length without those characters.
 fn is_quoted_printable(query: &str) -> bool {
     query.split_once("secret=3D").is_some_and(|(before, after)| {
         let length = after.bytes().take_while(u8::is_ascii_alphanumeric).count();
-        before.contains("=3D") || after.contains("=3D") || length.is_multiple_of(16)
+        let is_alone = !before.contains('=') && !after.contains('=');
+        before.contains("=3D") || after.contains("=3D") || (is_alone && length.is_multiple_of(16))
     })
 }
 
