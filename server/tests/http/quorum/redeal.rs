@@ -120,6 +120,27 @@ async fn form_for_replacing_custodians_requires_a_public_key_for_each_new_custod
     }
 }
 
+#[tokio::test]
+async fn forms_refuse_fewer_names_than_public_keys() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut anna = app.browser();
+    let shares = deal(&mut anna, ("2", "3")).await;
+    let keys = KEYS[..2].join("\n");
+
+    for (path, own) in [
+        ("/quorum/redeal", &[("share", &*shares[0])][..]),
+        ("/quorum/split", &[("key", "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"), ("size", "2")]),
+    ] {
+        let page = anna.get(path).await;
+        let inputs = [own, &[("names", "Ben"), ("ages", &keys), ("threshold", "2")]].concat();
+
+        let refused = anna.post(&page, path, &inputs).await;
+
+        assert!(refused.flash_message().expect("a message").starts_with("There are more public keys than names."));
+        assert_eq!(refused.attributes("[aria-invalid]", "name"), ["names"]);
+    }
+}
+
 mod slow {
     use super::*;
 

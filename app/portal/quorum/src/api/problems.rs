@@ -10,8 +10,8 @@ problem_kinds! {
         "The secret is neither a base32 key nor an `otpauth://totp/` link that can be split. `detail` gives the \
          reason.";
     NOT_A_RECIPIENT: BAD_REQUEST "not-a-recipient" "Invalid age key"
-        "A recipient is not an age X25519 public key or is listed twice, or the number of recipients differs from the \
-         number of shares.";
+        "A recipient is not a public key of age (`age1…`, `age1tag1…` or `age1tagpq1…`) or SSH (`ssh-ed25519` or \
+         `ssh-rsa`), or is listed twice, or the number of recipients differs from the number of shares.";
     NOT_A_SHARE: BAD_REQUEST "not-a-share" "Invalid share"
         "The share is malformed, damaged or still encrypted for its custodian, or the encrypted share is not an \
          armored age file. `detail` gives the reason.";

@@ -70,9 +70,14 @@ async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
         return reply(&quorum, form, Some(FormError::invalid_names()), None).await;
     };
 
+    let recipients = parse_lines(&form.ages);
+    if let Some(error) = FormError::missing_name(&names, &recipients).filter(|_| recipients.len() as u64 == size) {
+        return reply(&quorum, form, Some(error), None).await;
+    }
+
     let secret = form.key.text().to_owned().into();
     let purpose = without_tabs(form.purpose.text());
-    let deal = Deal { secret, size, threshold, recipients: parse_lines(&form.ages), purpose: purpose.clone() };
+    let deal = Deal { secret, size, threshold, recipients, purpose: purpose.clone() };
     let requester = current_participant().await?;
     Ok(match quorum.deal(network, requester.as_ref(), deal).await {
         Ok(share_set) => {

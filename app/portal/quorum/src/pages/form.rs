@@ -14,6 +14,7 @@ use postern_web::ui::prelude::*;
 use crate::deal::{MAX_NAME_CHARS, parse_label, without_tabs};
 use crate::error::{QuorumRefusal, UseCaseError};
 use crate::participant::Participant;
+use crate::recipient::parse_recipients;
 use crate::share::ShareError;
 
 pub async fn client_network() -> UiResult<Network> {
@@ -175,6 +176,14 @@ impl FormError {
 
     pub fn invalid_names() -> Self {
         Self::invalid(message!("quorum-too-many-names"), Some(Field::Names))
+    }
+
+    /// Returns the error for a form with some names, but fewer than public keys. If a name in the middle is missing, the
+    /// later names would stand beside other people's keys.
+    pub fn missing_name(names: &[String], keys: &[String]) -> Option<Self> {
+        // An invalid key has a more exact error, and its lines may not be keys at all.
+        let is_missing = (1..keys.len()).contains(&names.len()) && parse_recipients(keys, keys.len()).is_ok();
+        is_missing.then(|| Self::invalid(message!("quorum-missing-name"), Some(Field::Names)))
     }
 
     fn invalid(message: Message, field: Option<Field>) -> Self {

@@ -91,6 +91,9 @@ async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
     let Some(names) = parse_names(&form.names) else {
         return redeal_reply(form, Some(FormError::invalid_names())).await;
     };
+    if let Some(error) = FormError::missing_name(&names, &recipients) {
+        return redeal_reply(form, Some(error)).await;
+    }
     let request = RedealRequest { session: form.session(requester.as_ref()), threshold, names, recipients };
     Ok(match quorum.begin_redeal(network, request).await {
         Ok(session) => redirect_to_new_session(&session),
