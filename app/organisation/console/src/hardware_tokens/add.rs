@@ -51,6 +51,7 @@ async fn summarize_import(admin: Management, form: Import) -> UiResult<ActionSum
 
     Ok(ActionSummary::new(t!("console-import-tokens", "submit"))
         .detail(t!("console-hardware-tokens"), i18n::number(serials.len()))
+        .detail(t!("console-import-ignored-columns"), file.ignored_columns.join(", "))
         .detail(t!("console-token-serial"), serials.join(", ")))
 }
 

@@ -85,10 +85,12 @@ pub(super) fn read(text: &str, password: &str, now: Timestamp) -> Result<SeedFil
         };
 
         let kind = algorithm(key).to_ascii_lowercase();
-        let expiry = text_at(key, &["Policy", "ExpiryDate"]).and_then(parse_expiry);
+        let expiry = text_at(key, &["Policy", "ExpiryDate"]).map(parse_expiry);
         if !["totp", "hotp"].contains(&kind.as_str()) {
             file.skipped.push(FileProblem::new(&serial, unsupported(&kind)));
-        } else if expiry.is_some_and(|expiry| expiry <= now) {
+        } else if expiry == Some(None) {
+            problems.push(FileProblem::new(&serial, invalid("ExpiryDate")));
+        } else if expiry.flatten().is_some_and(|expiry| expiry <= now) {
             file.skipped.push(FileProblem::new(&serial, t!("import-token-expired")));
         } else {
             match keys.read_token(key, &serial, &kind) {
@@ -350,5 +352,14 @@ mod tests {
         );
         let expected = [FileProblem::new("A", invalid("Key")), FileProblem::new("B", t!("import-token-expired"))];
         assert_eq!(file.expect("a file").skipped, expected);
+    }
+
+    #[test]
+    fn expiry_date_that_cannot_be_read_is_not_ignored() {
+        let file = read_container(
+            "<KeyPackage><Key Id='B' Algorithm='#hotp'>\
+             <Policy><ExpiryDate>31/08/2022</ExpiryDate></Policy></Key></KeyPackage>",
+        );
+        assert_eq!(file.expect_err("no date"), [FileProblem::new("B", invalid("ExpiryDate"))]);
     }
 }
