@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use itertools::Itertools as _;
 use postern_core::model::GroupName;
+use postern_core::model::typed_text::overrides_direction;
 use postern_identity::import::quoted;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -36,6 +38,8 @@ pub enum InvalidClaim {
     Reserved(String),
     /// The value for this name is not JSON.
     Value(String),
+    /// The value for this name has a number that would be rounded, or a member that would be lost.
+    Inexact(String),
     /// The list is past one of its limits.
     TooLarge,
 }
@@ -47,6 +51,7 @@ impl InvalidClaim {
             Self::Row(row) => t!("application-expects-claim", row = row),
             Self::Reserved(name) => t!("application-expects-claim", "reserved", name = name),
             Self::Value(name) => t!("application-expects-claim", "value", name = name),
+            Self::Inexact(name) => t!("application-expects-claim", "inexact", name = name),
             Self::TooLarge => t!(
                 "application-expects-claim",
                 "size",
@@ -79,7 +84,10 @@ impl CustomClaim {
     pub const MAX_SENT_BYTES: usize = 1_500;
 
     /// Parses the setting `claims`.
-    pub(super) fn parse_all(texts: &[String]) -> Result<Vec<Self>, InvalidClaim> {
+    ///
+    /// # Errors
+    /// Names the first invalid row, or says that the list is too large.
+    pub fn parse_all(texts: &[String]) -> Result<Vec<Self>, InvalidClaim> {
         if texts.len() > Self::MAX_ROWS {
             return Err(InvalidClaim::TooLarge);
         }
@@ -88,7 +96,8 @@ impl CustomClaim {
         let mut largest = BTreeMap::<&str, usize>::new();
         for row in &rows {
             let size = largest.entry(&row.name).or_default();
-            *size = (row.name.len() + row.json.len()).max(*size);
+            let escapes = row.name.matches(['"', '\\']).count();
+            *size = (row.name.len() + escapes + row.json.len()).max(*size);
         }
         let fits = largest.values().all(|size| *size <= Self::MAX_ROW_BYTES)
             && largest.values().sum::<usize>() <= Self::MAX_SENT_BYTES;
@@ -100,17 +109,42 @@ impl CustomClaim {
         let (head, json) = text.split_once('=').ok_or_else(malformed)?;
         let (group, name) = split_group(head.trim()).unwrap_or((EVERYONE, head));
         let (group, name) = (group.trim(), name.trim());
-        let group = (group != EVERYONE).then(|| group.parse()).transpose().map_err(|_| malformed())?;
+        let group: Option<GroupName> =
+            (group != EVERYONE).then(|| group.parse()).transpose().map_err(|_| malformed())?;
 
         // Some JSON parsers ignore case, and read the Kelvin sign as a K. So a name is ASCII.
         if name.is_empty() || !name.bytes().all(|byte| byte.is_ascii_graphic()) {
+            return Err(malformed());
+        }
+        // Without its spaces, `staff: //x` would be the URL `staff://x`, which everyone gets.
+        if group.is_some() && name.starts_with("//") {
             return Err(malformed());
         }
         if RESERVED.split(' ').any(|reserved| reserved.eq_ignore_ascii_case(name)) {
             return Err(InvalidClaim::Reserved(name.to_owned()));
         }
         let value: Value = serde_json::from_str(json).map_err(|_| InvalidClaim::Value(quoted(name)))?;
-        Ok(Self { group, name: name.to_owned(), json: value.to_string() })
+        let (entered, compact) = (without_strings(json), value.to_string());
+        let loses_member = entered.matches(':').count() != without_strings(&compact).matches(':').count();
+        if loses_member || entered.split([',', ':', '[', ']', '{', '}']).any(is_rounded) {
+            return Err(InvalidClaim::Inexact(quoted(name)));
+        }
+
+        // As an escape, such a character means the same to the application, but cannot rearrange a page or a log.
+        let escape = |c: char| {
+            if c.is_control() || overrides_direction(c) { format!("\\u{:04x}", u32::from(c)) } else { c.to_string() }
+        };
+        Ok(Self { group, name: name.to_owned(), json: compact.chars().map(escape).collect() })
+    }
+
+    /// Returns the pairs of rows that give one name different values for two groups. A member of both groups never gets
+    /// the second row.
+    pub fn rivals(rows: &[Self]) -> impl Iterator<Item = (&Self, &Self)> {
+        let pairs = rows.iter().enumerate().flat_map(|(at, row)| rows[..at].iter().map(move |earlier| (earlier, row)));
+        pairs.filter(|(earlier, row)| {
+            let groups = earlier.group.as_ref().zip(row.group.as_ref());
+            earlier.name == row.name && earlier.json != row.json && groups.is_some_and(|(one, other)| one != other)
+        })
     }
 
     /// Returns the rows that never apply, because an earlier row with the same name fits everybody whom they fit.
@@ -134,6 +168,22 @@ impl CustomClaim {
     }
 }
 
+/// Removes the strings from valid JSON.
+fn without_strings(json: &str) -> String {
+    json.replace(r"\\", "").replace(r#"\""#, "").split('"').step_by(2).collect()
+}
+
+/// Returns whether `token` is a number that has other digits after it has been read.
+fn is_rounded(token: &str) -> bool {
+    let token = token.trim();
+    let digits = |number: &str| {
+        let digits = number.chars().take_while(|c| !matches!(c, 'e' | 'E')).filter(char::is_ascii_digit).join("");
+        digits.trim_matches('0').to_owned()
+    };
+    let is_integer = token.parse::<i64>().is_ok() || token.parse::<u64>().is_ok();
+    !is_integer && token.parse::<f64>().is_ok_and(|number| digits(&number.to_string()) != digits(token))
+}
+
 /// Splits `GROUP:NAME`. The colon of a URL, as in `https://example.org/quota`, belongs to the name.
 fn split_group(head: &str) -> Option<(&str, &str)> {
     head.split_once(':').filter(|(_, name)| !name.starts_with("//"))
@@ -143,7 +193,8 @@ impl fmt::Display for CustomClaim {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let everyone = split_group(&self.name).map(|_| EVERYONE);
         if let Some(group) = self.group.as_ref().map(GroupName::as_str).or(everyone) {
-            write!(f, "{group}:")?;
+            // Only a saved row can have such a name. The space makes its next change fail, instead of losing its group.
+            write!(f, "{group}:{}", if self.group.is_some() && self.name.starts_with("//") { " " } else { "" })?;
         }
         write!(f, "{}={}", self.name, self.json)
     }
@@ -212,12 +263,42 @@ mod tests {
     }
 
     #[test]
+    fn value_that_would_change_is_refused() {
+        for text in ["n=123456789012345678901", "n=[1, 0.12345678901234567890]", "n=1e-999", r#"n={"a":1,"a":2}"#] {
+            assert_eq!(parse(&[text]), Err(InvalidClaim::Inexact("n".to_owned())), "{text}");
+        }
+        for text in [
+            "n=[18446744073709551615, -9223372036854775807, 1.50, 1e3, 0.0, true, null]",
+            "n=1.2345678901234568e+20",
+            r#"n={"a\\":"\":123456789012345678901,"}"#,
+        ] {
+            assert!(parse(&[text]).is_ok(), "{text}");
+        }
+    }
+
+    #[test]
+    fn row_of_a_group_never_becomes_a_row_for_everyone() {
+        assert!(matches!(parse(&["staff: //x=1"]), Err(InvalidClaim::Row(_))));
+        let saved = CustomClaim { group: "staff".parse().ok(), name: "//x".to_owned(), json: "1".to_owned() };
+        assert!(parse(&[&saved.to_string()]).is_err());
+    }
+
+    #[test]
+    fn override_of_the_text_direction_is_sent_but_written_as_an_escape() {
+        let rows = parse(&["a=\"x\u{202e}\u{9b}y\""]).expect("a row");
+
+        assert_eq!(rows[0].to_string(), r#"a="x\u202e\u009by""#);
+        assert_eq!(CustomClaim::for_member(&rows, &[])["a"], "x\u{202e}\u{9b}y");
+    }
+
+    #[test]
     fn only_the_largest_row_of_a_name_counts_towards_the_size_of_a_token() {
         let row = |name: &str, bytes: usize| format!(r#"{name}="{}""#, "x".repeat(bytes));
 
         assert!(parse(&[&row("a:x", 800), &row("b:x", 800), &row("y", 600)]).is_ok());
         assert_eq!(parse(&[&row("x", 800), &row("y", 800)]), Err(InvalidClaim::TooLarge));
         assert_eq!(parse(&[&row("x", 900)]), Err(InvalidClaim::TooLarge));
+        assert_eq!(parse(&[&row(&"\"".repeat(450), 0)]), Err(InvalidClaim::TooLarge));
         assert_eq!(parse(&["x=1"; 51]), Err(InvalidClaim::TooLarge));
     }
 }

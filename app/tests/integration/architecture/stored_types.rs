@@ -38,6 +38,7 @@ const MESSAGE_TYPES: &[&str] = &[
     "Hint",
     "ImportState",
     "Interruption",
+    "InvalidClaim",
     "InvalidField",
     "InvalidIcon",
     "JobProgress",

@@ -38,6 +38,11 @@ this portal already has an administrator. Use one of these commands instead:
   postern accounts approve-key ACCOUNT APPROVAL_CODE  makes it a console passkey
   postern accounts role grant ACCOUNT administrator   appoints another administrator";
 
+const NEEDS_CONSOLE_PASSKEY: &str = "\
+The person cannot open the console until you approve a passkey for it. Ask them
+for the passkey's approval code, which is on their Security page, and run:
+  postern accounts approve-key ACCOUNT APPROVAL_CODE\n";
+
 const WHO_IS_REQUIRED: &str = "\
 say who may open the application. Add one of these options:
   --group staff           the members of a group
@@ -106,11 +111,16 @@ async fn accounts(admin: &Management, command: AccountsCommand) -> Result<Output
             let old = admin.inspection().account(&account.name).await?.role;
             let roles = admin.roles();
             let grant = Box::pin(roles.grant_role(&account.name, role, key.as_deref()));
-            if old.is_some_and(|old| RoleService::grants_more(old, role)) {
+            let mut output = if old.is_some_and(|old| RoleService::grants_more(old, role)) {
                 report_departure(&admin.departures(), &account.name, Ending::FormerRole, grant).await?
             } else {
                 done(grant.await?)
+            };
+            let granted = admin.inspection().account(&account.name).await;
+            if granted.is_ok_and(|account| !account.factors.iter().any(|factor| factor.confirmed_for_role)) {
+                output.text += NEEDS_CONSOLE_PASSKEY;
             }
+            output
         }
         AccountsCommand::Role(RoleCommand::Revoke(account)) => {
             let roles = admin.roles();
@@ -140,11 +150,13 @@ async fn apps(
             add_default_scopes(&mut fields);
 
             let administrators = account.map(ApplicationAdmins::Account);
+            let hidden_claims = text::lines(service.hidden_claims(&fields).await?);
             let added = service.register_with(&fields, administrators.as_ref()).await?;
             match &fields.totp_secret {
                 Some(secret) => with_set_up_code(admin, &added.id, secret, Output::new(&added, apps_text::notes)).await,
                 None if added.client_id.is_some() => {
-                    Output::new(&added, |it| credentials(it) + &apps_text::disclosure(&name, &fields.identity_scopes()))
+                    let disclosure = apps_text::disclosure(&name, &fields.identity_scopes());
+                    Output::new(&added, |it| credentials(it) + &disclosure + &hidden_claims)
                 }
                 None => Output::new(&added, credentials),
             }
@@ -167,12 +179,13 @@ async fn apps(
             let fields = ApplicationFields { name: rename, level_from: from, ..(*settings).into() };
             let name = &application.target.name;
             let checked = if replace { None } else { dropped_entries::check(&service, name, &fields, dry_run).await? };
+            let hidden_claims = text::lines(service.hidden_claims(&fields).await?);
             let change = match checked {
                 _ if dry_run => service.preview_change(name, &fields).await?,
                 Some(version) => service.change_version(name, &version, &fields).await?,
                 None => service.change(name, &fields).await?,
             };
-            let output = Output::new(&change, apps_text::change);
+            let output = Output::new(&change, |it| apps_text::change(it) + &hidden_claims);
             match fields.totp_secret.filter(|_| !dry_run) {
                 Some(secret) => with_set_up_code(admin, &change.application.id, &secret, output).await,
                 None => output,

@@ -2,7 +2,8 @@
 
 use std::iter;
 
-use postern_applications::{ApplicationFields, InvalidField, RemoteUser, Source};
+use postern_admin::first_entries;
+use postern_applications::{ApplicationFields, InvalidField, RemoteUser, Source, Warning};
 use postern_core::model::Secret;
 use postern_management::{ApplicationView, ConnectionKind};
 
@@ -15,6 +16,9 @@ use crate::prelude::*;
 use crate::trial::tried_form;
 
 const PAGE: Page = paths::APPLICATION_SETTINGS;
+
+/// How many remarks on custom claims follow a save. Each can quote two rows of 900 bytes, and all must fit into a note.
+const MAX_CLAIM_NOTES: usize = 5;
 
 /// The list fields. If somebody else has changed the settings meanwhile, these are merged entry by entry.
 const LISTS: [FormField; 6] = [
@@ -105,6 +109,7 @@ async fn change(
         }
     };
 
+    let hidden_claims = admin.applications().hidden_claims(&fields).await?;
     let change = admin.applications().change_version(&saved.id, &saved.settings.version(), &fields).await?;
     if let Some(entered) = &fields.totp_secret {
         return show_set_up_code(&saved.id, entered, t!("console-app-saved"), None).await;
@@ -113,7 +118,13 @@ async fn change(
     let changed = change.application.settings.hosts.unwrap_or_default();
     let removed = saved.settings.hosts.into_iter().flatten().filter(|host| !changed.contains(host));
     let removed = removed.map(|host| t!("console-app-host-removed", host = host));
-    let lines: Vec<String> = [t!("console-app-saved")].into_iter().chain(removed).collect();
+    let mut lines: Vec<String> = [t!("console-app-saved")].into_iter().chain(removed).collect();
+    if change.application.settings.claims != saved.settings.claims {
+        let unreachable =
+            change.application.warnings.iter().filter(|it| matches!(it, Warning::UnreachableClaim { .. }));
+        let notes: Vec<_> = unreachable.map(Warning::describe).chain(hidden_claims).collect();
+        lines.extend(first_entries(notes.into_iter(), MAX_CLAIM_NOTES));
+    }
     Ok(done(PAGE, lines.join("\n")).for_id(&saved.id))
 }
 

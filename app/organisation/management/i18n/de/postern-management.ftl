@@ -60,3 +60,4 @@ admin-refusal-token-assigned = Dieses Hardware-Token ist noch jemandem zugewiese
 admin-refusal-not-token-assignee = Das Hardware-Token ist dieser Person nicht mehr zugewiesen.
 admin-refusal-choose-person = Wählen Sie eine Person.
 admin-refusal-no-room-for-token = Diese Person könnte das Token nicht bestätigen, denn ein Konto kann nur ein HOTP-Token und { $count } TOTP-Tokens oder Authenticator-Apps verwenden. Nehmen Sie zuerst eines zurück oder entfernen Sie es.
+application-hidden-claim = Mitglieder beider Gruppen ({ $number }) erhalten den eigenen Claim { $row } nicht, weil { $first } davor steht.

@@ -60,3 +60,4 @@ admin-refusal-token-assigned = This hardware token is still assigned to someone.
 admin-refusal-not-token-assignee = The hardware token is no longer assigned to this person.
 admin-refusal-choose-person = Choose a person.
 admin-refusal-no-room-for-token = This person could not confirm the token, because an account can use only one HOTP token, and { $count } TOTP tokens or authenticator apps. First take back or remove one that they have.
+application-hidden-claim = Members of both groups ({ $number }) do not get the custom claim { $row }, because { $first } comes first.

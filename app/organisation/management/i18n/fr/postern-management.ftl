@@ -60,3 +60,4 @@ admin-refusal-token-assigned = Ce jeton matériel est encore attribué à quelqu
 admin-refusal-not-token-assignee = Le jeton matériel n’est plus attribué à cette personne.
 admin-refusal-choose-person = Choisissez une personne.
 admin-refusal-no-room-for-token = Cette personne ne pourrait pas confirmer le jeton, car un compte ne peut utiliser qu’un seul jeton HOTP, et { $count } jetons TOTP ou applications d’authentification. Reprenez ou retirez d’abord l’un des siens.
+application-hidden-claim = Les membres des deux groupes ({ $number }) ne reçoivent pas l’attribut personnalisé { $row }, car { $first } le précède.

@@ -2,6 +2,7 @@
 
 mod administrators;
 mod cohorts;
+mod hidden_claims;
 mod impact;
 mod named_accounts;
 mod profile;

@@ -39,6 +39,7 @@ application-expects-claim = Die Zeile { $row } ist ungültig. Schreiben Sie NAME
     .reserved = Der Name „{ $name }“ ist von OpenID Connect oder Postern reserviert. Wählen Sie einen anderen Namen.
     .value = Der Wert von { $name } ist kein JSON. Setzen Sie Text in gerade doppelte Anführungszeichen, wie in tier="gold".
     .size = Geben Sie bis zu { $count } Zeilen mit je bis zu { $row } Bytes an. Die Claims für eine Person dürfen zusammen bis zu { $sent } Bytes haben.
+    .inexact = Der Wert von { $name } würde nicht so gesendet, wie Sie ihn geschrieben haben, weil eine Zahl zu viele Stellen hat oder ein Objekt einen Schlüssel doppelt enthält. Setzen Sie eine lange Zahl in doppelte Anführungszeichen.
 application-expects-refresh-lifetime = Erlaubt ist eine Dauer von 1h bis 365d, zum Beispiel 90d.
 application-expects-recipe = Verwenden Sie eines der Rezepte, die „postern apps recipes“ auflistet. Ein Rezept lässt sich nur beim Hinzufügen einer Anwendung wählen.
 application-expects-recipe-url = Erlaubt ist die Adresse der Anwendung, etwa https://app.example.org, ohne Parameter und Sonderzeichen. http funktioniert auf localhost und, wenn Sie es erlauben, in einem privaten Netz.

@@ -39,6 +39,7 @@ application-expects-claim = The row { $row } is not valid. Write NAME=JSON or GR
     .reserved = The name “{ $name }” is reserved by OpenID Connect or Postern. Choose another name.
     .value = The value of { $name } is not JSON. Put text in straight double quotes, as in tier="gold".
     .size = Give up to { $count } rows of up to { $row } bytes. The claims for one person can have up to { $sent } bytes in all.
+    .inexact = The value of { $name } would not be sent as you wrote it, because a number has too many digits or an object has a key twice. Put a long number in double quotes.
 application-expects-refresh-lifetime = Use a duration from 1h to 365d, such as 90d.
 application-expects-recipe = Use one of the recipes that “postern apps recipes” lists. You can choose a recipe only when you add an application.
 application-expects-recipe-url = Give the application’s address, such as https://app.example.org, without a query string or special characters. You can use http for localhost, or on a private network if you allow that.

@@ -39,6 +39,7 @@ application-expects-claim = La ligne { $row } n’est pas valide. Écrivez NOM=J
     .reserved = Le nom « { $name } » est réservé par OpenID Connect ou par Postern. Choisissez un autre nom.
     .value = La valeur de { $name } n’est pas du JSON. Mettez le texte entre guillemets droits, comme dans tier="gold".
     .size = Indiquez jusqu’à { $count } lignes de { $row } octets au plus. Les attributs d’une personne ne peuvent pas dépasser { $sent } octets au total.
+    .inexact = La valeur de { $name } ne serait pas envoyée telle que vous l’avez écrite, car un nombre a trop de chiffres ou un objet contient deux fois la même clé. Mettez les nombres longs entre guillemets doubles.
 application-expects-refresh-lifetime = Ce champ accepte une durée de 1h à 365d, par exemple 90d.
 application-expects-recipe = Utilisez l’une des recettes listées par « postern apps recipes ». Une recette ne peut être choisie qu’à l’ajout d’une application.
 application-expects-recipe-url = Ce champ accepte l’adresse de l’application, comme https://app.example.org, sans paramètres ni caractères spéciaux. http fonctionne sur localhost et, si vous l’autorisez, sur un réseau privé.

@@ -89,6 +89,29 @@ async fn console_saves_rows_and_shows_what_a_person_would_get() {
 }
 
 #[tokio::test]
+async fn saving_says_which_rows_somebody_does_not_get() {
+    let app = TestApp::open(Backend::Embedded).await;
+    photos(&app, &[]).await;
+    signed_in(&app, GRACE).await;
+    create_group(&app, "guests").await;
+    let groups = app.services().organisation.management.groups();
+    for group in ["staff", "billing"] {
+        groups.add_member(&GRACE, &group.parse().expect("a name")).await.expect("a member");
+    }
+    let mut admin = sign_in_admin(&app, Some(Role::Administrator)).await;
+    let page = admin.open(SETTINGS).await;
+
+    let page = admin.submit(&page, CHANGE, &[("claims", "staff:a=1\nbilling:a=2\nguests:a=3\nb=4\nstaff:b=5")]).await;
+
+    let notes = page.texts("main .points li");
+    assert!(notes[0].contains("staff:b=5 never applies"), "{notes:?}");
+    assert_eq!(
+        notes[1..],
+        ["Members of both groups (1) do not get the custom claim billing:a=2, because staff:a=1 comes first."]
+    );
+}
+
+#[tokio::test]
 async fn passkey_page_shows_a_change_of_only_the_order() {
     let app = TestApp::open(Backend::Embedded).await;
     photos(&app, &["quota=5", "staff:quota=100"]).await;
