@@ -8,7 +8,7 @@ use postern_core::engine::{ProductRefusal, UseCaseError};
 use postern_core::metrics::best_effort;
 use postern_core::model::{EmailPermission, EmailPermissionError, GroupName, Refusal, Timestamp};
 use postern_core::rules::limits::MAX_GROUPS;
-use postern_identity::i18n::time::day_and_time;
+use postern_identity::i18n::{self, time::day_and_time};
 use postern_identity::import::{FileProblem, invalid, non_blank};
 use postern_web::api::problem_kind::{ADDRESS_TAKEN, BAD_SETTING, Kind, STORE_UNAVAILABLE};
 use postern_web::api::{InternalErrorKind, Problem, ToProblem};
@@ -47,8 +47,10 @@ pub enum AdminRefusal {
     FormerAddress,
     /// The field is missing or invalid.
     Invalid(Field),
-    /// A list of groups contains this text, which is not a valid group name.
+    /// This text is not a valid group name.
     InvalidGroup(String),
+    /// A list of groups contains this text, which is not a valid group name.
+    InvalidGroupInList(String),
     /// This text is not an end date.
     InvalidEndDate(String),
     EndDateInPast,
@@ -171,6 +173,7 @@ impl AdminRefusal {
             Self::FormerAddress => (problems::FORMER_ADDRESS, t!("admin-refusal-former-address")),
             Self::Invalid(field) => (BAD_SETTING, invalid(field.name())),
             Self::InvalidGroup(name) => (BAD_SETTING, t!("import-invalid-group", name = name)),
+            Self::InvalidGroupInList(name) => (BAD_SETTING, t!("import-invalid-group", "in-list", name = name)),
             Self::InvalidEndDate(text) if text.is_empty() => (BAD_SETTING, t!("admin-refusal-end-date", "missing")),
             Self::InvalidEndDate(text) => (BAD_SETTING, t!("admin-refusal-end-date", value = text.as_str())),
             Self::EndDateInPast => (BAD_SETTING, t!("admin-refusal-end-date", "in-past")),
@@ -180,7 +183,9 @@ impl AdminRefusal {
                 let cause = interruption.refusal.as_ref().and_then(|refusal| refusal.describe().ok());
                 let message = t!(
                     "admin-refusal-interrupted",
-                    entry = interruption.stopped_at.first().cloned().unwrap_or_default()
+                    entry = interruption.stopped_at.first().cloned().unwrap_or_default(),
+                    done = i18n::number(interruption.done_count),
+                    total = i18n::number(interruption.total)
                 );
                 (cause.map_or(STORE_UNAVAILABLE, |(kind, _)| kind), message)
             }
@@ -246,6 +251,9 @@ impl AdminRefusal {
 /// [batches](crate::batches).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Interruption {
+    /// How many entries were stored, and how many the list has. The lists below name only the first few.
+    done_count: usize,
+    total: usize,
     done: Vec<String>,
     /// The batch that has failed.
     stopped_at: Vec<String>,
@@ -264,6 +272,8 @@ impl Interruption {
         }
         let list = |names: &[String]| first_entries(names.iter().cloned(), MAX_PROBLEMS);
         let interruption = Self {
+            done_count: batch.start,
+            total: names.len(),
             done: list(&names[..batch.start]),
             not_done: list(&names[batch.end..]),
             stopped_at: names[batch].to_vec(),

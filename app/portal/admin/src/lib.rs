@@ -76,7 +76,7 @@ pub use inspection::{
     FactorView, InspectionService, LastEmail, SessionView, Summaries,
 };
 pub use invitations::{
-    ImportPreview, Invitation, InvitationReport, InvitationService, InviteeFields, PlannedInvitation,
+    ImportPreview, Invitation, InvitationReport, InvitationService, InviteeFields, InviteeList, PlannedInvitation,
     has_administrators_grants, parse_groups,
 };
 pub use status_api::{AdminAuthenticator, LogFilter, LogFilters, Login, StatusCredentials};

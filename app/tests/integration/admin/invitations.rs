@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use postern_admin::{AccountQuery, AdminError, AdminRefusal, Field, InvitationReport, InviteeFields};
+use postern_admin::{AccountQuery, AdminError, AdminRefusal, Field, InvitationReport, InviteeFields, InviteeList};
 use postern_core::model::{Language, Refusal, TimeZone};
 use postern_core::rules::{AllowListEntry, SignUp};
 use postern_identity::Settings;
@@ -64,7 +64,7 @@ async fn only_a_written_list_of_groups_replaces_those_of_an_earlier_invitation()
     app.advance(HOUR * 24);
     let option = Invitee { groups: body("legal").groups, ..Invitee::new(body("").address, Language::English) };
     invitations.invite(option).await.done();
-    invitations.invite_all(fields("ops").parse_list(Language::English, &TimeZone::UTC).done()).await.done();
+    invitations.invite_all(fields("ops").parse_list(Language::English, &TimeZone::UTC).done().invitees()).await.done();
     assert_eq!(groups().await, ["finance", "legal", "ops", "staff"], "the command and the form");
 
     app.advance(HOUR * 24);
@@ -168,7 +168,7 @@ async fn import_is_previewed_again_if_somebody_would_get_another_user_name() {
 async fn proposal_is_not_a_user_name_that_somebody_else_in_the_list_gets() {
     let app = closed_portal().await;
     for list in ["sam@example.org, sam@partner.example", "sam@partner.example, sam@example.org"] {
-        let invitees = parse_list(json!({ "address": list })).done();
+        let invitees = parse_list(json!({ "address": list })).done().invitees();
 
         let proposals = app.portal.admin.invitations().propose_user_names(&invitees).await.done();
 
@@ -195,7 +195,7 @@ async fn invited(app: &TestApp) -> Vec<String> {
     invitations.map(|it| format!("{} {}", it.address.address, it.display_name.unwrap_or_default())).collect()
 }
 
-fn parse_list(fields: Value) -> Result<Vec<Invitee>, AdminError> {
+fn parse_list(fields: Value) -> Result<InviteeList, AdminError> {
     let fields: InviteeFields = serde_json::from_value(fields).expect("fields");
     fields.parse_list(Language::English, &TimeZone::UTC)
 }
@@ -206,12 +206,60 @@ async fn pasted_list_skips_people_with_an_account_and_keeps_earlier_groups() {
     email_account(&app).await;
     import(&app, BOB).await.done();
 
-    let invitees = parse_list(json!({ "address": format!("Name\tE-mail\r\nAda\t{ADA}\r\nBob\t{BOB}") })).done();
-    let report = app.portal.admin.invitations().invite_all(invitees).await.done();
+    let list = parse_list(json!({ "address": format!("Name\tE-mail\r\nAda\t{ADA}\r\nBob\t{BOB}") })).done();
+    let report = app.portal.admin.invitations().invite_all(list.invitees()).await.done();
 
     assert_eq!((report.invited, report.have_account), (1, 1));
     assert_eq!(invited(&app).await, [format!("{BOB} Bob")]);
     assert_eq!(find(&app, "", "staff", "").await.len(), 1);
+}
+
+#[tokio::test]
+async fn list_of_people_gives_the_same_result_pasted_and_as_a_file() {
+    let tables = [
+        ("Last name|First name|Email\nKeller|Bruno|bruno@example.org", Ok("Bruno Keller")),
+        ("Name|Work Email|Department|\r\nBruno Keller|bruno@example.org|Sales|\r\n", Ok("Bruno Keller")),
+        ("Staff\n\n#|E-Mail-Adresse|Vertragsende\n1|bruno@example.org|31.03.2099", Ok("")),
+        ("email|status|groups|language\nada@example.org|Leave||\nbruno@example.org|Aktiv|it|de", Ok("")),
+        ("To: Bruno Keller <bruno@example.org>", Ok("Bruno Keller")),
+        ("bruno@example.org|\nBruno@example.org|", Ok("")),
+        ("bruno@example.org|31/03/2099", Err("name its columns")),
+        ("bruno@example.org|Suspended", Err("name its columns")),
+        ("1|bruno@example.org", Err("name its columns")),
+        ("email|Access expires\nbruno@example.org|2099-03-31", Err("seems to limit access")),
+    ];
+    let app = closed_portal().await;
+    let invitations = app.portal.admin.invitations();
+
+    for (table, expected) in tables {
+        for text in ["\t", ",", ";"].map(|delimiter| table.replace('|', delimiter)) {
+            let file = invitations.preview_import(&text, &[], Language::English).await;
+            let pasted = parse_list(json!({ "address": text }));
+            match expected {
+                Ok(name) => {
+                    let (file, list) = (file.done(), pasted.done());
+                    let mut pasted = invitations.preview_list(list.invitees()).await.done();
+                    list.add_omissions(&mut pasted.report);
+                    assert_eq!((&pasted.digest, &pasted.report), (&file.digest, &file.report), "{text}");
+                    let names = file.people.iter().map(|it| it.invitation.display_name.as_deref().unwrap_or_default());
+                    assert_eq!(names.collect::<Vec<_>>(), [name], "{text}");
+                }
+                Err(cause) => {
+                    let refusal = file.refusal();
+                    assert!(refusal.details()[0].contains(cause), "{text}: {refusal:?}");
+                    assert_eq!(pasted.refusal(), refusal, "{text}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn pasted_list_is_limited_in_people_and_bytes() {
+    assert!(parse_list(json!({ "address": staff(100) })).is_ok());
+    for list in [staff(101), format!("{ADA}{}", " ".repeat(8_000))] {
+        assert!(parse_list(json!({ "address": list })).refusal().details()[0].contains("too long"));
+    }
 }
 
 #[test]
@@ -244,7 +292,7 @@ async fn directory_export_invites_active_people_and_lists_what_it_leaves_out() {
             "The invited people are in these groups: staff (1)",
             "New groups, which were created: staff",
             &format!("Ignored columns: {ignored}"),
-            "bruno@example.org: Skipped, because the file marks the person as suspended or disabled.",
+            "bruno@example.org: Skipped, because the list marks the person as inactive or on leave.",
         ];
         assert_eq!(summary.lines().collect::<Vec<_>>(), expected);
     }

@@ -49,6 +49,7 @@ async fn interrupted_import_says_who_was_invited_and_is_completed_by_repeating_i
     let refusal = import(&app, &file).await.refusal();
 
     assert!(refusal.message().contains(&format!("stopped at person{BATCH_SIZE}@")), "{}", refusal.message());
+    assert!(refusal.message().contains("was done: 40 of 81."), "{}", refusal.message());
     let details = refusal.details();
     assert!(details[0].ends_with(&format!("were saved: {}", addresses(BATCH_SIZE..2 * BATCH_SIZE))), "{details:?}");
     assert_eq!(details[1], format!("Done: {}", addresses(0..BATCH_SIZE)));

@@ -22,7 +22,7 @@ fn named<'n, T: DeserializeOwned>(names: impl Iterator<Item = &'n str>) -> Vec<T
     let members = json!({
         "until": 60_000, "resend_at": 60_000, "next": "Never", "limit": "address", "factor": "A".repeat(22), "with": [],
         "field": "Name", "name": "staff", "host": "wiki", "problem": "of-portal", "client": "192.0.2.1", "reply": "550",
-        "listed": [], "more": 0, "done": [], "stopped_at": ["ada"], "not_done": [],
+        "listed": [], "more": 0, "done": [], "stopped_at": ["ada"], "not_done": [], "done_count": 1, "total": 2,
     });
     let texts = ["name", "Name", "Malformed", "Format", "Missing"].map(|text| json!(text));
     let contents = [&texts[..], &[members, json!([]), json!(null)]].concat();

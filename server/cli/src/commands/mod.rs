@@ -22,13 +22,15 @@ use std::io::{self, IsTerminal as _};
 
 use anyhow::{Result, ensure};
 use clap::Subcommand;
+use postern_admin::InviteeList;
 use postern_config::Config;
+use postern_core::model::{Language, TimeZone};
 
 pub use self::backup::backup;
 pub(super) use self::client::Connection;
 use self::confirmation::removes_vault_key;
-use self::protocol::ApiKeysCommand;
 pub use self::protocol::{AccountsCommand, AuditCommand, InvitationsCommand, MailCommand, Request};
+use self::protocol::{ApiKeysCommand, InviteArgs};
 pub use self::socket::listen_for_commands;
 pub(crate) use self::socket::{is_world_writable, socket_path};
 use self::transfer::{ApiKeyCredentials, ImportArgs, RotateArgs};
@@ -142,6 +144,14 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
 
     if matches!(request, Request::Audit(AuditCommand::Export { .. })) {
         return print_export(async |on_reply| client::send(portal, config, request, on_reply).await, as_json).await;
+    }
+
+    // A file that cannot be read is left to the portal, which refuses it.
+    if let Request::Accounts(AccountsCommand::Invite(InviteArgs { file: Some(file), .. })) = &request
+        && let Ok(list) = InviteeList::read(file.expose(), &[], Language::English, &TimeZone::UTC)
+        && !list.ignored_columns.is_empty()
+    {
+        eprintln!("postern: ignoring these columns: {}", text::sanitize(&list.ignored_columns.join(", ")));
     }
 
     let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));

@@ -151,7 +151,7 @@ pub struct InviteArgs {
     #[arg(value_name = "ADDRESS", required_unless_present = "file", conflicts_with = "file")]
     pub addresses: Vec<EmailAddress>,
     /// Invites the people in a CSV file. The file needs a column named address, and may also have the columns name,
-    /// username, groups, language and until
+    /// username, groups, language, end_date and status
     #[arg(long, value_name = "CSV", value_parser = read_text)]
     pub file: Option<Secret<String>>,
     /// The user name of the new account, if you invite only one person. Without this option, an address outside your

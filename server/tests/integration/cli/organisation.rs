@@ -38,6 +38,8 @@ async fn exercise(mut postern: Postern, is_running: bool) {
         0,
         "\nThe invited people are in these groups: staff (1)\n",
     );
+    let wide = file("wide.csv", &format!("address,office\n{ADA},1"));
+    expect(&format!("accounts invite --file {wide}"), 0, "postern: ignoring these columns: office");
     let ansi = file("ansi.csv", "");
     std::fs::write(&ansi, b"email;name\njuergen@example.org;J\xfcrgen").expect("a file");
     expect(&format!("accounts invite --file {ansi}"), 1, "Line 2: The text is not UTF-8");
@@ -64,7 +66,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     expect("accounts disable ada", 0, "Done.");
     expect("accounts list --status disabled", 0, ADA);
     expect("accounts enable ada", 0, "Done.");
-    expect("accounts role grant ada help-desk", 0, "Done.");
+    expect("accounts role grant ada help-desk", 0, "Done.\nThe person cannot open the console until");
     expect("accounts role grant ada auditor", 0, "Any recovery links that they issued stop working.");
     expect("accounts role grant ada administrator", 0, "Done.");
     expect("accounts role revoke ada", 0, "Done.");

@@ -1,9 +1,9 @@
 //! Invites one person, or a pasted list of people.
 //!
 //! If somebody would get a random user name, the form comes back with a proposal, which the administrator confirms by
-//! submitting it again.
+//! submitting it again. It also comes back to name the columns of a pasted table that would be ignored.
 
-use postern_admin::{AdminError, InvitationReport, InviteeFields};
+use postern_admin::{AdminError, InvitationReport, InviteeFields, InviteeList, first_entries};
 use postern_core::model::{EmailAddress, Language, UserName};
 use postern_identity::admission::Invitee;
 use postern_management::GroupView;
@@ -40,7 +40,7 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
 }
 
 /// Sends the invitations. `named_addresses` (separated by spaces) and `user_names` are the proposals that the admin has
-/// confirmed, with one name for each address.
+/// confirmed, with one name for each address. `ignored_columns` are those that the form has shown.
 #[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm<Console>)]
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn invite(
@@ -51,29 +51,47 @@ async fn invite(
     end_date: Text,
     note: Text,
     named_addresses: Text,
+    ignored_columns: Text,
     #[server(default)] groups: Vec<String>,
     #[server(default)] user_names: Vec<String>,
 ) -> UiResult {
     let console = Invite::state();
     let admin: Management = Invite::extract().await?;
     admin.require(SupportAccounts)?;
-    let form = Invite { address, name, username, language, end_date, note, named_addresses, groups, user_names };
-    let invitees = read_form(&admin, &form)?;
+    let form = Invite {
+        address,
+        name,
+        username,
+        language,
+        end_date,
+        note,
+        named_addresses,
+        ignored_columns,
+        groups,
+        user_names,
+    };
+    let list = read_form(&admin, &form)?;
+    let invitees = list.invitees();
 
     let proposals = admin.invitations().propose_user_names(&invitees).await.map_err(|error| locate(error, &form))?;
-    if !proposals.is_empty() {
-        return Ok(ask_to_confirm(invitees, proposals));
+    let ignored = first_entries(list.ignored_columns.iter().cloned(), IMPORT_SUMMARY_LIMIT).join(", ");
+    if !proposals.is_empty() || !["", form.ignored_columns.text().trim()].contains(&ignored.trim()) {
+        let reply = if proposals.is_empty() { Reply::form_again(PAGE) } else { ask_to_confirm(invitees, proposals) };
+        return Ok(reply.with(field!(Invite.ignored_columns).name, ignored));
     }
 
     let frame = Frame::load(&console, &admin, PAGE).await?;
     match admin.invitations().invite_all(invitees.clone()).await {
-        Ok(report) => Ok(done(paths::PEOPLE, describe(&invitees, &report)).with_query("status=invited&sort=newest")),
+        Ok(mut report) => {
+            list.add_omissions(&mut report);
+            Ok(done(paths::PEOPLE, describe(&invitees, &report)).with_query("status=invited&sort=newest"))
+        }
         Err(error) => Ok(interruption::reply(frame, t!("console-invite"), error)?),
     }
 }
 
 /// Returns the people whom the form invites.
-fn read_form(admin: &Management, form: &Invite) -> UiResult<Vec<Invitee>> {
+fn read_form(admin: &Management, form: &Invite) -> UiResult<InviteeList> {
     let fields = InviteeFields {
         address: form.address.text().to_owned(),
         name: Some(form.name.text().to_owned()),
@@ -83,14 +101,14 @@ fn read_form(admin: &Management, form: &Invite) -> UiResult<Vec<Invitee>> {
         language: Some(form.language.text().to_owned()),
         note: Some(form.note.text().to_owned()),
     };
-    let mut invitees = fields.parse_list(i18n::current(), admin.time_zone())?;
+    let mut list = fields.parse_list(i18n::current(), admin.time_zone())?;
     for (position, (address, user_name)) in confirmed_names(&form.named_addresses, &form.user_names).enumerate() {
-        if let Some(invitee) = invitees.iter_mut().find(|invitee| invitee.address.to_punycode() == address) {
+        if let Some((_, invitee)) = list.rows.iter_mut().find(|(_, invitee)| invitee.address.to_punycode() == address) {
             let invalid = |refusal| UiError::from(refusal).about(format!("user_names[{position}]"));
             invitee.user_name = Some(parse(user_name, Field::Username).map_err(invalid)?);
         }
     }
-    Ok(invitees)
+    Ok(list)
 }
 
 /// Attributes a problem with one person to their user name, if the form has a field for that.
@@ -130,14 +148,18 @@ fn describe(invitees: &[Invitee], report: &InvitationReport) -> String {
         [only] => [vec![invitation_result(&only.address.to_string())], report.details(IMPORT_SUMMARY_LIMIT)].concat(),
         _ => vec![describe_report(report, holds_emails())],
     };
-    let ends_at = invitees.first().and_then(|it| it.ends_at).filter(|_| report.invited > 0).map(Timestamp::rfc3339);
+    let is_for_all = report.invited > 0 && invitees.iter().all(|it| it.ends_at == invitees[0].ends_at);
+    let ends_at = invitees.first().and_then(|it| it.ends_at).filter(|_| is_for_all).map(Timestamp::rfc3339);
     lines.extend(last_moment(ends_at).map(|at| t!("console-end-date", "invited", day = i18n::time::day(at))));
     lines.join("\n")
 }
 
 async fn summarize(admin: Management, form: Invite) -> UiResult<ActionSummary> {
-    let preview = admin.invitations().preview_list(read_form(&admin, &form)?).await.map_err(|it| locate(it, &form))?;
-    Ok(summarize_preview(&preview).detail(t!("console-invite-note"), form.note.text()))
+    let list = read_form(&admin, &form)?;
+    let mut preview = admin.invitations().preview_list(list.invitees()).await.map_err(|it| locate(it, &form))?;
+    list.add_omissions(&mut preview.report);
+    // A pasted list has no preview page, so the summary names everybody.
+    Ok(summarize_preview(&preview, usize::MAX).detail(t!("console-invite-note"), form.note.text()))
 }
 
 /// Renders the form. `invited` is the address of somebody whose invitation is being changed.
@@ -158,12 +180,20 @@ pub fn view(frame: Frame, groups: Vec<GroupView>, invited: Option<String>) -> An
         <ConsolePage frame title=t!("console-invite")>
             <Columns side>
                 <Form action=Invite::PATH label cancel=paths::PEOPLE.path() validated_by=ValidatedBy::Browser>
-                    {[proposals, Some(people), grants, Some(end_date), Some(note), Some(language)]}
+                    {[ignored_columns_notice(), proposals, Some(people), grants, Some(end_date), Some(note), Some(language)]}
                 </Form>
             </Columns>
         </ConsolePage>
     }
     .into_any()
+}
+
+fn ignored_columns_notice() -> Option<AnyView> {
+    let field = field!(Invite.ignored_columns);
+    let columns = Some(field.value_or("")).filter(|text| !text.is_empty())?;
+    let banner = warning_banner(t!("console-invite-addresses", "ignored", columns = columns.as_str()));
+    let fields = vec![(field, columns)];
+    Some(view! { <Hidden fields />{banner} }.into_any())
 }
 
 /// Returns a field for each user name that waits to be confirmed, if there are any.

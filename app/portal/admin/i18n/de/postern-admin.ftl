@@ -1,19 +1,20 @@
 ## Imported files. Names of columns and fields are not translated.
 
-import-no-address-column = Die Datei hat keine Spalte mit E-Mail-Adressen. Nennen Sie diese Spalte in der ersten Zeile der Datei „email“.
+import-no-address-column = Die Liste hat keine Spalte mit E-Mail-Adressen. Nennen Sie diese Spalte in der ersten Zeile „email“.
 import-no-address = Die E-Mail-Adresse fehlt.
 import-invalid-address = „{ $value }“ ist keine gültige E-Mail-Adresse.
 import-lost-letters = „{ $value }“ enthält ein Fragezeichen, das beim Export vermutlich einen Buchstaben wie ü ersetzt hat. Exportieren Sie die Datei noch einmal als UTF-8, in PowerShell mit -Encoding UTF8.
 import-invalid-user-name = „{ $value }“ ist kein gültiger Benutzername. Ein Benutzername hat bis zu 20 Buchstaben (a–z), Ziffern, Punkte, Bindestriche und Unterstriche.
 import-invalid-language = „{ $value }“ ist keine Sprache von Postern. Verwenden Sie en, fr oder de, oder lassen Sie die Zelle leer.
 import-date-with-time = „{ $value }“ hat eine Uhrzeit, aber keine Zeitzone. Schreiben Sie nur den letzten Tag des Zugangs, zum Beispiel 2030-03-31.
-import-misspelt-column = Die Spalte „{ $column }“ sieht wie „{ $name }“ aus, aber Postern kennt diesen Namen nicht. Benennen Sie die Spalte um, oder löschen Sie sie.
+import-misspelt-column = Die Spalte „{ $column }“ scheint den Zugang zu begrenzen, aber Postern würde sie nicht lesen. Setzen Sie ihre Werte in eine einzige Spalte namens „{ $name }“, oder löschen Sie sie.
 import-unknown-status = Der Status „{ $value }“ ist unbekannt. Verwenden Sie „active“ oder „suspended“ oder löschen Sie die Spalte.
 import-too-large = Die Datei ist größer als { $mebibytes } MiB. Teilen Sie sie in kleinere Dateien auf.
 import-date-ambiguous = „{ $value }“ kann mehr als ein Datum bedeuten, weil die Spalte nicht zeigt, ob Tag, Monat oder Jahr zuerst steht. Schreiben Sie jedes Datum wie 2030-03-31.
 import-dates-mixed = „{ $value }“ ist nicht lesbar, weil Tag, Monat und Jahr in dieser Spalte nicht überall in derselben Reihenfolge stehen. Schreiben Sie jedes Datum wie 2030-03-31.
-import-invalid-group = „{ $name }“ ist kein Gruppenname. Ein Name hat bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche und keine Leerzeichen. Trennen Sie Gruppen mit Kommas.
-import-skipped-inactive = Übersprungen, weil die Person in der Datei als gesperrt oder deaktiviert markiert ist.
+import-invalid-group = „{ $name }“ ist kein Gruppenname. Ein Name hat bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche und keine Leerzeichen.
+    .in-list = „{ $name }“ ist kein Gruppenname. Ein Name hat bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche und keine Leerzeichen. Trennen Sie Gruppen mit Kommas.
+import-skipped-inactive = Übersprungen, weil die Person in der Liste als inaktiv oder beurlaubt markiert ist.
 import-skipped-no-address = Übersprungen, weil die Person keine E-Mail-Adresse hat.
 import-skipped-has-role = Übersprungen, weil die Person eine Verwaltungsrolle hat. Um ihr Konto zu ändern, öffnen Sie ihre Seite in der Konsole.
 import-skipped-has-account = Übersprungen, weil die Person schon ein Konto hat. Dieses Konto bleibt unverändert.
@@ -30,7 +31,7 @@ import-address-reserved = Diese E-Mail-Adresse ist reserviert, weil sie früher 
 import-name-taken = Der Benutzername ist vergeben.
 import-more-problems = Weitere Probleme: { $count }
 address-list-too-long = Die Liste ist zu lang. Fügen Sie bis zu { $count } Adressen ein oder importieren Sie eine Datei.
-address-list-unreadable = „{ $value }“ ist nicht lesbar. Schreiben Sie ada@example.org oder Ada King <ada@example.org>.
+address-list-unreadable = „{ $value }“ ist nicht lesbar. Schreiben Sie ada@example.org oder Ada King <ada@example.org>. Wenn dies eine Tabelle ist, benennen Sie ihre Spalten in der ersten Zeile, etwa „email“ und „name“.
 address-list-with-name = Wenn Sie mehrere Personen auf einmal einladen, lassen Sie Name und Benutzername leer.
 
 ## Admin console
@@ -74,7 +75,7 @@ admin-refusal-too-many-emails = An dieses Postfach wurden zu viele Einladungen o
 admin-refusal-too-many-unlocks = Dieses Konto wurde innerhalb von 24 Stunden dreimal entsperrt. Wenden Sie sich an einen Administrator oder warten Sie. Nächster Versuch: { $time }.
 admin-refusal-too-many = Ein Konto kann in höchstens 32 Gruppen sein.
 admin-refusal-invalid-file = Nichts wurde gespeichert. Beheben Sie diese Probleme und versuchen Sie es dann noch einmal:
-admin-refusal-interrupted = Postern hat bei { $entry } abgebrochen. Alles, was in der Liste davor steht, wurde erledigt. Senden Sie dieselbe Liste noch einmal, um den Vorgang abzuschließen. Postern überspringt, was schon erledigt ist.
+admin-refusal-interrupted = Postern hat bei { $entry } abgebrochen. Alles, was in der Liste davor steht, wurde erledigt: { $done } von { $total }. Senden Sie dieselbe Liste noch einmal, um den Vorgang abzuschließen. Postern überspringt, was schon erledigt ist.
     .outage = Der Speicher ist ausgefallen. Daher weiß Postern nicht, ob diese Einträge gespeichert wurden: { $entries }
     .done = Erledigt: { $entries }
     .not-done = Nicht erledigt: { $entries }

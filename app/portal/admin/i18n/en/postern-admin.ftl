@@ -1,19 +1,20 @@
 ## Imported files. Names of columns and fields are not translated.
 
-import-no-address-column = The file has no column with email addresses. In the first line of the file, name that column “email”.
+import-no-address-column = The list has no column with email addresses. In its first line, name that column “email”.
 import-no-address = The email address is missing.
 import-invalid-address = “{ $value }” is not a valid email address.
 import-lost-letters = “{ $value }” contains a question mark, which probably replaced a letter such as é when the file was exported. Export the file again as UTF-8. In PowerShell, add -Encoding UTF8.
 import-invalid-user-name = “{ $value }” cannot be in the column “username”. A user name has up to 20 letters (a–z), digits, dots, dashes and underscores.
 import-invalid-language = “{ $value }” is not one of Postern’s languages. Use en, fr or de, or leave the cell empty.
 import-date-with-time = “{ $value }” has a time of day, but no time zone. Write only the last day of access, like 2030-03-31.
-import-misspelt-column = The column “{ $column }” looks like “{ $name }”, but Postern does not know that name. Rename the column, or delete it.
+import-misspelt-column = The column “{ $column }” seems to limit access, but Postern would not read it. Put its values in a single column named “{ $name }”, or delete it.
 import-unknown-status = The status “{ $value }” is unknown. Use “active” or “suspended”, or delete the column.
 import-too-large = The file is larger than { $mebibytes } MiB. Split it into smaller files.
 import-date-ambiguous = “{ $value }” could mean more than one date, because the column does not show whether the day, the month or the year comes first. Write the dates like 2030-03-31.
 import-dates-mixed = “{ $value }” cannot be read, because the dates in its column do not all have day, month and year in the same order. Write the dates like 2030-03-31.
-import-invalid-group = “{ $name }” is not a group name. A name has up to 32 letters (a–z), digits, dots, dashes and underscores, and no spaces. Separate groups with commas.
-import-skipped-inactive = Skipped, because the file marks the person as suspended or disabled.
+import-invalid-group = “{ $name }” is not a group name. A name has up to 32 letters (a–z), digits, dots, dashes and underscores, and no spaces.
+    .in-list = “{ $name }” is not a group name. A name has up to 32 letters (a–z), digits, dots, dashes and underscores, and no spaces. Separate groups with commas.
+import-skipped-inactive = Skipped, because the list marks the person as inactive or on leave.
 import-skipped-no-address = Skipped, because the person has no email address.
 import-skipped-has-role = Skipped, because the person has an administrative role. To change their account, open their page in the console.
 import-skipped-has-account = Skipped, because the person already has an account. That account is unchanged.
@@ -30,7 +31,7 @@ import-address-reserved = This email address is reserved, because another accoun
 import-name-taken = The user name is taken.
 import-more-problems = Further problems: { $count }
 address-list-too-long = The list is too long. Paste up to { $count } addresses, or import a file.
-address-list-unreadable = “{ $value }” cannot be read. Write ada@example.org or Ada King <ada@example.org>.
+address-list-unreadable = “{ $value }” cannot be read. Write ada@example.org or Ada King <ada@example.org>. If this is a table, name its columns in the first line, such as “email” and “name”.
 address-list-with-name = When you invite several people at once, leave the name and the user name empty.
 
 ## Admin console
@@ -74,7 +75,7 @@ admin-refusal-too-many-emails = Too many invitations or reminders were sent to t
 admin-refusal-too-many-unlocks = This account has already been unlocked three times within 24 hours. Ask an administrator to unlock it, or try again after { $time }.
 admin-refusal-too-many = An account can be in at most 32 groups.
 admin-refusal-invalid-file = Nothing was saved. Correct these problems, then try again:
-admin-refusal-interrupted = Postern stopped at { $entry }. Everything before that in the list was done. To finish, submit the same list again. Postern skips what is already done.
+admin-refusal-interrupted = Postern stopped at { $entry }. Everything before that in the list was done: { $done } of { $total }. To finish, submit the same list again. Postern skips what is already done.
     .outage = The store failed, so Postern cannot tell whether these were saved: { $entries }
     .done = Done: { $entries }
     .not-done = Not done: { $entries }

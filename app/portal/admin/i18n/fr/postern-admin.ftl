@@ -1,19 +1,20 @@
 ## Imported files. Names of columns and fields are not translated.
 
-import-no-address-column = Le fichier n’a pas de colonne d’adresses e-mail. Dans la première ligne du fichier, nommez cette colonne « email ».
+import-no-address-column = La liste n’a pas de colonne d’adresses e-mail. Dans sa première ligne, nommez cette colonne « email ».
 import-no-address = L’adresse e-mail est manquante.
 import-invalid-address = « { $value } » n’est pas une adresse e-mail valide.
 import-lost-letters = « { $value } » contient un point d’interrogation, qui a sans doute remplacé une lettre comme é lors de l’export. Exportez de nouveau le fichier en UTF-8. Dans PowerShell, ajoutez -Encoding UTF8.
 import-invalid-user-name = « { $value } » n’est pas un nom d’utilisateur valide. Un nom d’utilisateur compte au plus 20 lettres (a–z), chiffres, points, tirets et tirets bas.
 import-invalid-language = « { $value } » n’est pas une langue de Postern. Utilisez en, fr ou de, ou laissez la cellule vide.
 import-date-with-time = « { $value } » contient une heure, mais pas de fuseau horaire. Indiquez seulement le dernier jour d’accès, par exemple 2030-03-31.
-import-misspelt-column = La colonne « { $column } » ressemble à « { $name } », mais Postern ne connaît pas ce nom. Renommez la colonne ou supprimez-la.
+import-misspelt-column = La colonne « { $column } » semble limiter l’accès, mais Postern ne la lirait pas. Placez ses valeurs dans une seule colonne nommée « { $name } », ou supprimez-la.
 import-unknown-status = Le statut « { $value } » est inconnu. Utilisez « active » ou « suspended », ou supprimez la colonne.
 import-too-large = Le fichier dépasse { $mebibytes } Mio. Divisez-le en plusieurs fichiers.
 import-date-ambiguous = « { $value } » peut désigner plusieurs dates, car la colonne ne montre pas si le jour, le mois ou l’année vient en premier. Écrivez les dates sous la forme 2030-03-31.
 import-dates-mixed = « { $value } » est illisible, car les dates de sa colonne n’ont pas toutes le jour, le mois et l’année dans le même ordre. Écrivez les dates sous la forme 2030-03-31.
-import-invalid-group = « { $name } » n’est pas un nom de groupe. Un nom comporte jusqu’à 32 lettres de a à z, chiffres, points, tirets et tirets bas, sans espaces. Séparez les groupes par des virgules.
-import-skipped-inactive = Personne ignorée, car le fichier l’indique comme suspendue ou désactivée.
+import-invalid-group = « { $name } » n’est pas un nom de groupe. Un nom comporte jusqu’à 32 lettres de a à z, chiffres, points, tirets et tirets bas, sans espaces.
+    .in-list = « { $name } » n’est pas un nom de groupe. Un nom comporte jusqu’à 32 lettres de a à z, chiffres, points, tirets et tirets bas, sans espaces. Séparez les groupes par des virgules.
+import-skipped-inactive = Personne ignorée, car la liste l’indique comme inactive ou en congé.
 import-skipped-no-address = Personne ignorée, car elle n’a pas d’adresse e-mail.
 import-skipped-has-role = Personne ignorée, car elle a un rôle d’administration. Pour modifier son compte, ouvrez sa page dans la console.
 import-skipped-has-account = Personne ignorée, car elle a déjà un compte. Ce compte reste inchangé.
@@ -30,7 +31,7 @@ import-address-reserved = Cette adresse e-mail est réservée, car elle a appart
 import-name-taken = Le nom d’utilisateur est déjà pris.
 import-more-problems = Autres problèmes : { $count }
 address-list-too-long = La liste est trop longue. Collez { $count } adresses au plus, ou importez un fichier.
-address-list-unreadable = « { $value } » est illisible. Écrivez ada@example.org ou Ada King <ada@example.org>.
+address-list-unreadable = « { $value } » est illisible. Écrivez ada@example.org ou Ada King <ada@example.org>. S’il s’agit d’un tableau, nommez ses colonnes dans la première ligne, par exemple « email » et « name ».
 address-list-with-name = Quand vous invitez plusieurs personnes à la fois, laissez le nom et le nom d’utilisateur vides.
 
 ## Admin console
@@ -74,7 +75,7 @@ admin-refusal-too-many-emails = Trop d’invitations ou de rappels ont été env
 admin-refusal-too-many-unlocks = Ce compte a été déverrouillé trois fois en 24 heures. Contactez un administrateur ou patientez. Prochain essai : { $time }.
 admin-refusal-too-many = Un compte peut appartenir à 32 groupes au plus.
 admin-refusal-invalid-file = Rien n’a été enregistré. Corrigez ces problèmes, puis réessayez :
-admin-refusal-interrupted = Postern s’est arrêté à { $entry }. Tout ce qui précède dans la liste a été traité. Pour terminer, envoyez de nouveau la même liste. Postern ignore ce qui est déjà fait.
+admin-refusal-interrupted = Postern s’est arrêté à { $entry }. Tout ce qui précède dans la liste a été traité : { $done } sur { $total }. Pour terminer, envoyez de nouveau la même liste. Postern ignore ce qui est déjà fait.
     .outage = Le stockage est tombé en panne : Postern ne sait donc pas si ces entrées ont été enregistrées : { $entries }
     .done = Traité : { $entries }
     .not-done = Non traité : { $entries }

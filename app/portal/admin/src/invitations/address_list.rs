@@ -1,20 +1,17 @@
-//! Reads a list of addresses that was pasted from a mail program or a spreadsheet.
+//! Reads a list without column names, whose people are written as in the recipients of an email.
+
+use std::collections::HashSet;
 
 use postern_core::model::EmailAddress;
 use postern_core::model::typed_text::contains_link;
 use postern_identity::accounts::checked_display_name;
-use postern_identity::import::{FileProblem, quoted};
-
-/// The maximum number of people in a pasted list. It is low because a list, unlike a file, is not previewed before the
-/// invitations are sent.
-const MAX_PEOPLE: usize = 100;
-
-/// The maximum size of a pasted list, in bytes. The form must be small enough to be stored while the admin does a
-/// step-up.
-const MAX_BYTES: usize = 8_000;
+use postern_identity::import::{FileProblem, MAX_ROWS, line_name, quoted};
 
 /// The characters that mail programs put around names and addresses: spaces, no-break spaces and quotes.
 const PADDING: [char; 3] = [' ', '\u{a0}', '"'];
+
+/// The labels that are copied along with the recipients of an email, in English, French and German.
+const LABELS: [&str; 7] = ["to", "cc", "bcc", "from", "à", "cci", "an"];
 
 /// A person in a list.
 #[derive(Debug)]
@@ -23,46 +20,32 @@ pub(super) struct Entry {
     pub name: Option<String>,
 }
 
-/// Parses a pasted list, and returns each person once. If any parts cannot be read, returns a problem for each of them.
-pub(super) fn read(text: &str) -> Result<Vec<Entry>, Vec<FileProblem>> {
-    let too_long = || vec![FileProblem::new("", t!("address-list-too-long", count = MAX_PEOPLE))];
-    if text.len() > MAX_BYTES {
-        return Err(too_long());
-    }
-
-    let mut entries: Vec<Entry> = Vec::new();
+/// Parses a list, and returns each person once, with their line. If any parts cannot be read, returns a problem for each
+/// of them. A cell beside an address is such a part, because it could be a status or an end date as well as a name.
+pub(super) fn read(text: &str) -> Result<Vec<(String, Entry)>, Vec<FileProblem>> {
+    let mut entries = Vec::new();
     let mut problems = Vec::new();
-    for result in text.lines().flat_map(read_line) {
-        match result {
-            Ok(entry) if entries.iter().any(|other| other.address.normalized() == entry.address.normalized()) => {}
-            Ok(entry) => entries.push(entry),
-            Err(reason) => problems.push(FileProblem::new("", reason)),
+    let mut seen = HashSet::new();
+    let lines = text.trim_start_matches('\u{feff}').lines().flat_map(|line| line.split('\r'));
+    // Excel's `sep=;` only names the delimiter.
+    for (number, line) in (1..).zip(lines).filter(|(_, line)| !line.starts_with("sep=") || line.contains('@')) {
+        for result in without_label(line).split('\t').flat_map(split_recipients).flat_map(read_recipient) {
+            match result {
+                Ok(entry) if !seen.insert(entry.address.normalized()) => {}
+                Ok(entry) => entries.push((line_name(number), entry)),
+                Err(reason) => problems.push(FileProblem::new(&line_name(number), reason)),
+            }
+            if entries.len() + problems.len() > MAX_ROWS {
+                return Err(vec![FileProblem::too_many_rows()]);
+            }
         }
-    }
-
-    if entries.len() > MAX_PEOPLE {
-        return Err(too_long());
     }
     if problems.is_empty() { Ok(entries) } else { Err(problems) }
 }
 
-/// Reads a line, whose cells are separated by tabs if it is from a spreadsheet.
-fn read_line(line: &str) -> Vec<Result<Entry, String>> {
-    let cells: Vec<&str> = line.split('\t').map(str::trim).filter(|cell| !cell.is_empty()).collect();
-    if cells.len() == 1 || cells.iter().all(|cell| cell.contains('@')) {
-        return cells.into_iter().flat_map(split_recipients).flat_map(read_recipient).collect();
-    }
-
-    let entry = match cells[..] {
-        [name, address] | [address, name] if address.contains('@') && !contains_link(name) => read_entry(name, address),
-        // Treat two cells as a first and a last name only if the first has no space. After a full name, the next cell
-        // is more likely to be a department.
-        [first, last, address] | [address, first, last] if address.contains('@') && !first.contains(' ') => {
-            read_entry(&format!("{first} {last}"), address)
-        }
-        _ => Err(unreadable(&cells.join(" "))),
-    };
-    vec![entry]
+fn without_label(line: &str) -> &str {
+    let labelled = line.split_once(':').filter(|(label, _)| LABELS.contains(&label.trim().to_lowercase().as_str()));
+    labelled.map_or(line, |(_, recipients)| recipients)
 }
 
 /// Splits a line into recipients at semicolons, and at commas that follow an address. Other commas are kept, because
@@ -88,11 +71,11 @@ fn split_recipients(text: &str) -> impl Iterator<Item = &str> {
 
 /// Reads `Ada King <ada@example.org>`, or addresses that are separated by spaces.
 fn read_recipient(text: &str) -> Vec<Result<Entry, String>> {
-    let text = text.trim_matches(|c: char| c.is_whitespace() || c == ',');
+    let text = text.trim_matches(|c: char| c.is_whitespace() || c == ',' || PADDING.contains(&c));
 
     if let Some((name, address)) = text.strip_suffix('>').and_then(|rest| rest.split_once('<')) {
         vec![read_entry(name, address)]
-    } else if text.split_whitespace().all(|word| word.contains('@')) {
+    } else if text.split_whitespace().all(|word| word.contains('@') && !word.contains(',')) {
         text.split_whitespace().map(|address| read_entry("", address)).collect()
     } else {
         vec![Err(unreadable(text))]
@@ -136,24 +119,25 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_from_mail_programs_and_spreadsheets_are_read() {
+    fn lists_from_mail_programs_are_read() {
         for (text, name) in [
             ("ada@example.org\r\n\r\nben@example.org\r\n", None),
             ("ada@example.org,ben@example.org, ADA@example.org,", None),
             ("mailto:ada@example.org\u{a0}ben@example.org", None),
             ("ada@example.org\tben@example.org", None),
+            ("sep=;\nada@example.org;\nben@example.org;", None),
             ("\"ada@example.org\" <ada@example.org>; 'ben@example.org';", None),
             ("Ada O'Neil <ada@example.org>, <ben@example.org>", Some("Ada O'Neil")),
             ("\"King, Ada; IT\" <ada@example.org>,\n\tben@example.org", Some("King, Ada; IT")),
             ("King, Ada <ada@example.org>; Cole, Ben <ben@example.org>", Some("King, Ada")),
             ("Ada King (ada@example.org) <ada@example.org>; ben@example.org", Some("Ada King")),
-            ("Ada King\tada@example.org\n\tben@example.org", Some("Ada King")),
-            ("ada@example.org\tAda\tde Vries\nben@example.org\tBen\t", Some("Ada de Vries")),
+            ("To: Ada King <ada@example.org>\nCC:\tben@example.org", Some("Ada King")),
+            ("\u{feff}\"ada@example.org\",\"\"\rben@example.org;;", None),
         ] {
             let entries = read(text).expect(text);
-            let addresses: Vec<_> = entries.iter().map(|entry| entry.address.to_string()).collect();
+            let addresses: Vec<_> = entries.iter().map(|(_, entry)| entry.address.to_string()).collect();
             assert_eq!(addresses, ["ada@example.org", "ben@example.org"], "{text}");
-            assert_eq!(entries[0].name.as_deref(), name, "{text}");
+            assert_eq!(entries[0].1.name.as_deref(), name, "{text}");
         }
     }
 
@@ -166,7 +150,10 @@ mod tests {
             ("ada.example.org\tben@example.org", "ada.example.org"),
             ("Ada King; Ben <ben@example.org>", "Ada King"),
             ("ada@example.org Ben <ben@example.org>", "ada@example.org"),
-            ("Ada King\tSales\tada@example.org", "Sales"),
+            ("ada@example.org\t31/03/2030", "“31/03/2030” cannot be read"),
+            ("ada@example.org\tSuspended", "“Suspended” cannot be read"),
+            ("1\tada@example.org", "“1” cannot be read"),
+            ("1,ada@example.org", "“1,ada@example.org” cannot be read"),
         ] {
             let problems = read(text).expect_err(text);
             assert!(problems[0].reason.contains(part), "{problems:?}");
@@ -175,14 +162,13 @@ mod tests {
 
     #[test]
     fn address_keeps_its_own_apostrophe() {
-        assert_eq!(read("'tis@example.org").expect("an address")[0].address.to_string(), "'tis@example.org");
+        assert_eq!(read("'tis@example.org").expect("an address")[0].1.address.to_string(), "'tis@example.org");
     }
 
     #[test]
-    fn list_is_limited_in_people_and_bytes() {
-        let addresses: Vec<_> = (0..=MAX_PEOPLE).map(|number| format!("person{number}@example.org")).collect();
-        assert!(read(&addresses[1..].join(",")).is_ok());
-        assert!(read(&addresses.join(",")).is_err());
-        assert!(read(&" ".repeat(MAX_BYTES + 1)).is_err());
+    fn list_is_limited_like_a_table() {
+        let addresses: Vec<_> = (0..=MAX_ROWS).map(|number| format!("person{number}@example.org")).collect();
+        assert!(read(&addresses[1..].join("\n")).is_ok());
+        assert_eq!(read(&addresses.join("\n")).expect_err("too many"), [FileProblem::too_many_rows()]);
     }
 }

@@ -1,7 +1,7 @@
 //! Reads the dates in a column of a file, which a spreadsheet saves in the format of its user's country.
 
-use jiff::civil::Date;
-use postern_core::model::Timestamp;
+use jiff::civil::{Date, Time};
+use postern_core::model::{TimeZone, Timestamp};
 use postern_identity::import::quoted;
 
 /// The formats that mean the same date to everybody.
@@ -39,7 +39,7 @@ pub(super) struct DateColumn {
 impl DateColumn {
     pub fn new<'a>(values: impl Iterator<Item = &'a str>) -> Self {
         let mut orders = ORDERS.to_vec();
-        for text in values.filter(|text| depends_on_order(text)) {
+        for text in values.map(|text| split_time(text).0).filter(|text| depends_on_order(text)) {
             orders.retain(|order| parse(text, order).is_some());
         }
         Self { orders }
@@ -65,6 +65,22 @@ impl DateColumn {
             None => Err(t!("import-dates-mixed", value = quoted(text))),
         }
     }
+
+    /// Like [`Self::normalize`], for a column of the moments at which access ends. A time of day is taken to be in `zone`.
+    pub fn normalize_moment(&self, text: &str, zone: &TimeZone) -> Result<String, String> {
+        let (day, Some(time)) = split_time(text) else { return self.normalize(text) };
+        let Ok(start) = zone.parse_start(&self.normalize(day)?) else { return Ok(text.to_owned()) };
+        Ok((start + time.duration_since(Time::midnight()).unsigned_abs()).to_string())
+    }
+}
+
+/// Splits a time of day without a time zone from the date before it.
+fn split_time(text: &str) -> (&str, Option<Time>) {
+    let Some((day, time)) = text.split_once(' ') else { return (text, None) };
+    let time: String = time.split_whitespace().collect();
+    let time =
+        ["%H:%M:%S", "%H:%M", "%I:%M:%S%p", "%I:%M%p"].iter().find_map(|format| Time::strptime(format, &time).ok());
+    (if time.is_some() { day } else { text }, time)
 }
 
 fn depends_on_order(text: &str) -> bool {

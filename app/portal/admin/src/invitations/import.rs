@@ -13,7 +13,7 @@ use postern_identity::admission::Invitee;
 use postern_identity::import::FileProblem;
 use serde_json::json;
 
-use super::invitees::InviteeFile;
+use super::invitees::InviteeList;
 use super::service::{InvitationService, PlannedInvitation};
 use super::views::{Invitation, InvitationReport};
 use crate::batches::{BATCH_SIZE, Batches};
@@ -185,8 +185,8 @@ impl InvitationService {
         ends_at: Option<Timestamp>,
     ) -> Result<ImportPlan> {
         self.admin.require(SupportAccounts)?;
-        let InviteeFile { mut rows, skipped, ignored_columns } =
-            InviteeFile::read(csv, groups, language, &self.admin.backend.settings.time_zone)
+        let InviteeList { mut rows, skipped, ignored_columns } =
+            InviteeList::read(csv, groups, language, &self.admin.backend.settings.time_zone)
                 .map_err(AdminRefusal::invalid_file)?;
         let gives_grants = rows.iter().any(|(_, invitee)| invitee.needs_administrator());
         if gives_grants && groups.is_empty() && !self.admin.has(ManageAccounts) {

@@ -1,53 +1,31 @@
-//! Reads the people to invite from forms, JSON and CSV files, including the exports of Google Workspace, Microsoft
-//! Entra, Active Directory and Exchange.
+//! Reads the people to invite from JSON, and from lists that are pasted or in a file. These include the exports of
+//! Google Workspace, Microsoft 365, Entra, Active Directory and Exchange.
 
 use std::collections::BTreeSet;
 
-use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS, TimeZone};
+use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS, TimeZone, Timestamp};
 use postern_identity::accounts::{checked_display_name, checked_note};
 use postern_identity::admission::Invitee;
-use postern_identity::import::{
-    Csv, Field as ColumnNames, FileProblem, Layout, Row, column_key, non_blank, quoted, resembles,
-};
+use postern_identity::import::{Csv, Field as ColumnNames, FileProblem, Row, column_key, non_blank, quoted};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::address_list;
+use super::columns::{self, END_DATE, EXPIRATION, FIRST_NAME, GROUPS, LANGUAGE, LAST_NAME, LAYOUT, NAME, USER_NAME};
 use super::date_column::DateColumn;
+use super::views::InvitationReport;
 use crate::end_date::parse_end_date;
 use crate::error::{AdminRefusal, Result, read_optional};
 use crate::field::Field;
 use crate::import_report::check_size;
 
-/// The accepted names for the column with the email address, in order of preference. `address` comes last, because if a
-/// file has both `email` and `address`, the latter is a postal address.
-const ADDRESS: ColumnNames = &["email", "emailaddress", "mail", "primarysmtpaddress", "address"];
+/// The maximum number of people in a pasted list. It is low because a list, unlike a file, is not previewed before the
+/// invitations are sent.
+const MAX_PASTED_PEOPLE: usize = 100;
 
-const NAME: ColumnNames = &["displayname", "name"];
-
-const FIRST_NAME: ColumnNames = &["firstname", "givenname"];
-
-const LAST_NAME: ColumnNames = &["lastname", "surname"];
-
-const USER_NAME: ColumnNames = &["username"];
-
-const GROUPS: ColumnNames = &["groups", "group"];
-
-const LANGUAGE: ColumnNames = &["language"];
-
-const END_DATE: ColumnNames = &["enddate", "until", "endsat"];
-
-const STATUS: ColumnNames = &["accountenabled", "status", "enabled"];
-
-const SUSPENDED: ColumnNames = &["suspended", "disabled", "accountdisabled"];
-
-/// The columns that limit access, each with its usual name. One of them must not be ignored because of a typo.
-const SAFEGUARDS: [(ColumnNames, &str); 3] = [(END_DATE, "end_date"), (STATUS, "status"), (SUSPENDED, "suspended")];
-
-const FIELDS: [ColumnNames; 10] =
-    [ADDRESS, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE, END_DATE, STATUS, SUSPENDED];
-
-const LAYOUT: Layout<'_> = Layout { fields: &FIELDS, is_entry: |cell| cell.contains('@') && !cell.contains(' ') };
+/// The maximum size of a pasted list, in bytes. The form must be small enough to be stored while the admin does a
+/// step-up.
+const MAX_PASTED_BYTES: usize = 8_000;
 
 /// A person to invite.
 #[derive(Clone, Debug, Deserialize, ToSchema)]
@@ -108,45 +86,42 @@ impl InviteeFields {
         })
     }
 
-    /// Validates the fields like [`Self::parse`], but treats `address` as a pasted list of people. Returns at least one
-    /// person. Somebody who was invited before gets the groups in addition to their own, because the form that has this
-    /// list does not show those.
+    /// Validates the fields like [`Self::parse`], but [reads](InviteeList::read) `address` as a list of people. The groups
+    /// are added to those of each person. The language and the end date apply to those whose row has none.
     ///
     /// # Errors
     ///
     /// Also fails with `InvalidFile` if the list is unreadable or too long, or if a name or user name is given for a
     /// list of several people.
-    pub fn parse_list(&self, default_language: Language, zone: &TimeZone) -> Result<Vec<Invitee>> {
-        let entries = address_list::read(without_header(&self.address)).map_err(AdminRefusal::invalid_file)?;
-        if entries.is_empty() {
+    pub fn parse_list(&self, default_language: Language, zone: &TimeZone) -> Result<InviteeList> {
+        let refuse = |reason| Err(AdminRefusal::invalid_file(vec![FileProblem::new("", reason)]).into());
+        if self.address.trim().is_empty() {
             return Err(AdminRefusal::Invalid(Field::Address).into());
         }
 
+        let mut list =
+            InviteeList::read(&self.address, &[], default_language, zone).map_err(AdminRefusal::invalid_file)?;
+        if list.rows.len() > MAX_PASTED_PEOPLE || self.address.len() > MAX_PASTED_BYTES {
+            return refuse(t!("address-list-too-long", count = MAX_PASTED_PEOPLE));
+        }
         let has_name = non_blank(self.name.as_ref()).is_some() || non_blank(self.username.as_ref()).is_some();
-        if has_name && entries.len() > 1 {
-            let problem = FileProblem::new("", t!("address-list-with-name"));
-            return Err(AdminRefusal::invalid_file(vec![problem]).into());
+        if has_name && list.rows.len() > 1 {
+            return refuse(t!("address-list-with-name"));
         }
 
-        let mut invitees = Vec::new();
-        for entry in entries {
-            let fields = Self { address: entry.address.to_string(), ..self.clone() };
-            let invitee = fields.parse(&[], default_language, zone)?;
-            let display_name = invitee.display_name.or(entry.name);
-            invitees.push(Invitee { display_name, replaces_groups: false, ..invitee });
+        for (_, row) in &mut list.rows {
+            let fields = Self { address: row.address.to_string(), ..self.clone() };
+            let entered = fields.parse(&row.groups, default_language, zone)?;
+            *row = Invitee {
+                display_name: entered.display_name.or(row.display_name.take()),
+                user_name: entered.user_name.or(row.user_name.take()),
+                replaces_groups: row.replaces_groups,
+                language: row.language.or(entered.language),
+                ends_at: row.ends_at.or(entered.ends_at),
+                ..entered
+            };
         }
-        Ok(invitees)
-    }
-}
-
-/// Removes the first line of a pasted list if it is the header of a spreadsheet with addresses and names.
-fn without_header(list: &str) -> &str {
-    let titles = [ADDRESS, NAME, FIRST_NAME, LAST_NAME].concat();
-    let is_title = |cell: &str| titles.contains(&column_key(cell.trim()).as_str());
-
-    match list.split_once('\n') {
-        Some((header, rows)) if header.split('\t').all(is_title) => rows,
-        _ => list,
+        Ok(list)
     }
 }
 
@@ -159,7 +134,7 @@ fn without_header(list: &str) -> &str {
 pub fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<GroupName>, AdminRefusal> {
     let mut groups: BTreeSet<GroupName> = others.iter().cloned().collect();
     for name in text.split([',', ';']).map(str::trim).filter(|name| !name.is_empty()) {
-        groups.insert(name.parse().map_err(|_| AdminRefusal::InvalidGroup(quoted(name)))?);
+        groups.insert(name.parse().map_err(|_| AdminRefusal::InvalidGroupInList(quoted(name)))?);
     }
     if groups.len() > MAX_MEMBERSHIPS {
         return Err(AdminRefusal::Invalid(Field::Groups));
@@ -167,12 +142,12 @@ pub fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<GroupName>, 
     Ok(groups.into_iter().collect())
 }
 
-/// The contents of a CSV file with people.
-#[derive(Debug)]
-pub(super) struct InviteeFile {
-    /// The people to invite, each with a label for their line in the file.
+/// The people in a file or a pasted text.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct InviteeList {
+    /// The people to invite, each with a label for their line.
     pub rows: Vec<(String, Invitee)>,
-    /// The people whom the file marks as inactive, or as having no mailbox.
+    /// The people whom the list marks as inactive, or as having no mailbox.
     pub skipped: Vec<FileProblem>,
     pub ignored_columns: Vec<String>,
 }
@@ -183,11 +158,14 @@ enum Person {
     WithoutMailbox,
 }
 
-impl InviteeFile {
-    /// Reads a CSV file of people. A file without a header is treated as a list of addresses. Everybody gets `groups`
-    /// in addition to the groups in their row, and `language` is the default language. Only a file with a column of
-    /// groups replaces the groups of people who were invited before. If any row is invalid, returns the problems of all
-    /// rows.
+impl InviteeList {
+    /// Reads a table whose header names its columns, or else a list of addresses. Everybody gets `groups` in addition to
+    /// the groups in their row, and `language` is the default language. Only a table with a column of groups replaces
+    /// the groups of people who were invited before.
+    ///
+    /// # Errors
+    ///
+    /// If any row is invalid, returns the problems of all rows.
     pub fn read(
         text: &str,
         groups: &[GroupName],
@@ -195,74 +173,86 @@ impl InviteeFile {
         zone: &TimeZone,
     ) -> Result<Self, Vec<FileProblem>> {
         check_size(text)?;
+        let whole_list = |reason| vec![FileProblem::new("", reason)];
         let mut csv = Csv::parse(text, &LAYOUT).map_err(|problem| vec![problem])?;
-        let no_address_column = || vec![FileProblem::new("", t!("import-no-address-column"))];
-        let header = match csv.take_header(&LAYOUT) {
-            Some(header) => header,
-            None if csv.first_row().iter().skip(1).all(|cell| cell.is_empty()) => vec!["address".to_owned()],
-            None => return Err(no_address_column()),
-        };
-        let table = csv.into_table(&header, &FIELDS).map_err(|problem| vec![problem])?;
-        if !table.has(ADDRESS) {
-            return Err(no_address_column());
-        }
-        let ignored_columns = table.ignored_columns();
-        for (field, name) in SAFEGUARDS.into_iter().filter(|(field, _)| !table.has(field)) {
-            if let Some(column) = ignored_columns.iter().find(|column| resembles(column, &[field])) {
-                return Err(vec![FileProblem::new("", t!("import-misspelt-column", column = column, name = name))]);
+        let header = csv.take_header(&LAYOUT).unwrap_or_default();
+        let Some(address) = columns::address_column(&header) else {
+            let first_row = if header.is_empty() { csv.first_row().join("\t") } else { header.join("\t") };
+            let is_table = first_row.contains('\t') && !first_row.contains('@');
+            let entries = if is_table { Vec::new() } else { address_list::read(text)? };
+            if entries.is_empty() {
+                return Err(whole_list(t!("import-no-address-column")));
             }
-        }
+            let rows = entries.into_iter().map(|(line, entry)| {
+                let invitee = Invitee::new(entry.address, language);
+                (line, Invitee { display_name: entry.name, groups: groups.to_vec(), ..invitee })
+            });
+            return Ok(Self { rows: rows.collect(), ..Self::default() });
+        };
 
-        // Exports from Entra and Active Directory also list accounts that have no mailbox. Skip those rather than using
-        // their user principal name, which looks like an email address but need not be one.
+        let table = csv.into_table(&header, &columns::fields(address)).map_err(|problem| vec![problem])?;
+        let ignored_columns = table.ignored_columns();
+        ignored_columns.iter().try_for_each(|column| columns::check_harmless(&table, column)).map_err(whole_list)?;
+
+        // Exports from Microsoft's directories also list accounts that have no mailbox. Guests have `#EXT#` in their user
+        // principal name.
         let is_from_directory =
             header.iter().any(|name| matches!(&*column_key(name), "userprincipalname" | "samaccountname"));
-        let dates = DateColumn::new(table.values(END_DATE));
+        let dates: Vec<_> = END_DATE.chunks(1).map(|field| (field, DateColumn::new(table.values(field)))).collect();
         let replaces_groups = table.has(GROUPS);
-        let people = table.convert(|row| match row.get(ADDRESS) {
+        let people = table.convert(|row| match row.get(address).filter(|address| !address.contains("#EXT#")) {
             None if is_from_directory => Ok(Person::WithoutMailbox),
-            Some(address) if !is_active(row)? => Ok(Person::Inactive { address: address.to_owned() }),
-            _ => read_invitee(row, &dates, groups, language, zone).map(Person::Active),
+            None => Err(t!("import-no-address")),
+            Some(address) if !columns::is_active(row)? => Ok(Person::Inactive { address: address.to_owned() }),
+            Some(address) => {
+                let invitee = read_invitee(row, address, groups, language, zone)?;
+                Ok(Person::Active(Invitee { replaces_groups, ends_at: read_end(row, &dates, zone)?, ..invitee }))
+            }
         })?;
 
-        let mut file = Self { rows: Vec::new(), skipped: Vec::new(), ignored_columns };
+        let mut list = Self { ignored_columns, ..Self::default() };
         for (line, person) in people {
             match person {
-                Person::Active(invitee) => file.rows.push((line, Invitee { replaces_groups, ..invitee })),
+                Person::Active(invitee) => list.rows.push((line, invitee)),
                 Person::Inactive { address } => {
-                    file.skipped.push(FileProblem::new(&address, t!("import-skipped-inactive")));
+                    list.skipped.push(FileProblem::new(&address, t!("import-skipped-inactive")));
                 }
-                Person::WithoutMailbox => file.skipped.push(FileProblem::new(&line, t!("import-skipped-no-address"))),
+                Person::WithoutMailbox => list.skipped.push(FileProblem::new(&line, t!("import-skipped-no-address"))),
             }
         }
-        Ok(file)
+        Ok(list)
+    }
+
+    /// Returns the people to invite.
+    pub fn invitees(&self) -> Vec<Invitee> {
+        self.rows.iter().map(|(_, invitee)| invitee.clone()).collect()
+    }
+
+    /// Adds what the list leaves out to the report on its [invitees](Self::invitees).
+    pub fn add_omissions(self, report: &mut InvitationReport) {
+        report.skipped.extend(self.skipped);
+        report.ignored_columns = self.ignored_columns;
     }
 }
 
-/// Returns whether a row's [`SUSPENDED`] and [`STATUS`] columns mark the person as active. An unknown value is refused,
-/// because it might mean that the person has left.
-fn is_active(row: &Row<'_>) -> Result<bool, String> {
-    if let Some(value) = row.get(SUSPENDED)
-        && value.to_lowercase().parse::<bool>().map_err(|_| t!("import-unknown-status", value = quoted(value)))?
-    {
-        return Ok(false);
+/// Returns the earliest of a row's end dates.
+fn read_end(row: &Row<'_>, dates: &[(ColumnNames, DateColumn)], zone: &TimeZone) -> Result<Option<Timestamp>, String> {
+    let mut ends = Vec::new();
+    for (field, column) in dates {
+        let Some(text) = row.get(field) else { continue };
+        let end = if *field == [EXPIRATION] { column.normalize_moment(text, zone) } else { column.normalize(text) };
+        ends.push(parse_end_date(&end?, zone).map_err(|refusal| refusal.message())?);
     }
-    let Some(status) = row.get(STATUS) else { return Ok(true) };
-    match status.to_lowercase().as_str() {
-        "active" | "enabled" | "true" => Ok(true),
-        "suspended" | "archived" | "disabled" | "inactive" | "false" => Ok(false),
-        _ => Err(t!("import-unknown-status", value = quoted(status))),
-    }
+    Ok(ends.into_iter().min())
 }
 
 fn read_invitee(
     row: &Row<'_>,
-    dates: &DateColumn,
+    address: &str,
     groups: &[GroupName],
     language: Language,
     zone: &TimeZone,
 ) -> Result<Invitee, String> {
-    let address = row.get(ADDRESS).ok_or_else(|| t!("import-no-address"))?;
     if address.parse::<EmailAddress>().is_err() {
         return Err(t!("import-invalid-address", value = quoted(address)));
     }
@@ -282,7 +272,7 @@ fn read_invitee(
         username: cell(USER_NAME),
         groups: cell(GROUPS),
         language: cell(LANGUAGE),
-        end_date: row.get(END_DATE).map(|text| dates.normalize(text)).transpose()?,
+        end_date: None,
         note: None,
     };
     let value = |field| row.get(field).map_or_default(quoted);
@@ -297,8 +287,8 @@ fn read_invitee(
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> Result<InviteeFile, Vec<FileProblem>> {
-        InviteeFile::read(text, &[], Language::English, &TimeZone::UTC)
+    fn read(text: &str) -> Result<InviteeList, Vec<FileProblem>> {
+        InviteeList::read(text, &[], Language::English, &TimeZone::UTC)
     }
 
     #[test]
@@ -308,7 +298,11 @@ mod tests {
             assert_eq!(groups.iter().map(GroupName::as_str).collect::<Vec<_>>(), ["admins", "staff"]);
         }
         for list in ["former admins", "former admins, staff", "staff; former admins"] {
-            assert_eq!(parse_groups(list, &[]), Err(AdminRefusal::InvalidGroup("former admins".to_owned())), "{list}");
+            assert_eq!(
+                parse_groups(list, &[]),
+                Err(AdminRefusal::InvalidGroupInList("former admins".to_owned())),
+                "{list}"
+            );
         }
     }
 
@@ -322,9 +316,10 @@ mod tests {
     }
 
     #[test]
-    fn file_with_only_unknown_columns_is_rejected_for_its_header() {
-        let problems = read("Nom;Courriel\nAda;ada@example.org").expect_err("no address");
-        assert_eq!(problems, [FileProblem::new("", t!("import-no-address-column"))]);
+    fn table_without_a_column_of_addresses_is_rejected_for_its_header() {
+        for text in ["Name;Kontakt\nAda;ada@example.org", "Nom;Contact\nAda;ada@example.org", ",,"] {
+            assert_eq!(read(text).expect_err(text), [FileProblem::new("", t!("import-no-address-column"))]);
+        }
     }
 
     #[test]
@@ -361,12 +356,54 @@ mod tests {
 
     #[test]
     fn misspelt_column_that_would_limit_access_is_rejected() {
-        for (column, name) in [("end_dat", "end_date"), ("Statut", "status"), ("supsended", "suspended")] {
+        for (column, name) in [
+            ("end_dat", "end_date"),
+            ("Stauts", "status"),
+            ("supsended", "suspended"),
+            ("accountExpires", "end_date"),
+            ("Austrittsdatum", "end_date"),
+            ("Sign-in blocked", "suspended"),
+        ] {
             let problems = read(&format!("email,{column}\nada@example.org,x")).expect_err(column);
             assert!(problems[0].reason.contains(column) && problems[0].reason.contains(name), "{problems:?}");
         }
         let file = read("email,state,start_date\nada@example.org,Ohio,2030-03-31").expect("a file");
         assert_eq!(file.ignored_columns, ["state", "start_date"]);
+        assert!(read("email,status,Status\nada@example.org,active,suspended").is_err());
+    }
+
+    #[test]
+    fn exports_of_microsoft_365_and_of_personnel_systems_invite_only_active_people() {
+        for text in [
+            "Block credential,Password never expires,User principal name\nFalse,True,ada@example.org\n\
+             True,True,bruno@example.org\nFalse,True,eve_example.net#EXT#@example.onmicrosoft.com",
+            "Work Email,Status\nada@example.org,Onboarding\nbruno@example.org,Leave",
+            "email,status,ends_at\nada@example.org,invited,\nbruno@example.org,disabled,",
+            "E-Mail-Adresse;Status\nada@example.org;Aktiv\nbruno@example.org;Inaktiv",
+            "email,accountEnabled,Status\nada@example.org,True,Active\nbruno@example.org,True,Terminated",
+        ] {
+            let list = read(text).expect(text);
+            assert!(matches!(&list.rows[..], [(_, ada)] if ada.address.to_string() == "ada@example.org"), "{list:?}");
+            assert_eq!(list.skipped[0], FileProblem::new("bruno@example.org", t!("import-skipped-inactive")));
+        }
+    }
+
+    #[test]
+    fn access_ends_at_the_earliest_end_date_of_a_row() {
+        for (columns, values) in [
+            ("Termination Date,Termination reason", "03/31/2030,Retirement"),
+            ("Contract ends", "2030-03-31"),
+            ("Vertragsende", "31.03.2030"),
+            ("end_date,Termination Date", "2031-12-31,2030-03-31"),
+            ("end_date,Termination Date", ",2030-03-31"),
+            ("AccountExpirationDate", "01.04.2030 00:00:00"),
+            ("AccountExpirationDate", "4/1/2030 12:00:00\u{202f}AM\nbruno@example.org,4/30/2030 1:00:00 PM"),
+        ] {
+            let list = read(&format!("email,{columns}\nada@example.org,{values}")).expect(values);
+            assert_eq!(list.rows[0].1.ends_at, "2030-04-01T00:00:00Z".parse().ok(), "{columns}: {values}");
+        }
+        let list = read("email,AccountExpirationDate\nada@example.org,4/30/2030 1:30:00 PM").expect("a time");
+        assert_eq!(list.rows[0].1.ends_at, "2030-04-30T13:30:00Z".parse().ok());
     }
 
     #[test]
@@ -384,5 +421,6 @@ mod tests {
     fn unknown_status_is_rejected() {
         let problems = read("email,status\nada@example.org,Left").expect_err("an unknown status");
         assert!(problems[0].reason.contains("Left"), "{problems:?}");
+        assert!(read("email,Block credential\nada@example.org,Enabled").is_err());
     }
 }

@@ -70,7 +70,8 @@ pub fn quoted(name: &str) -> String {
     name.chars().filter(|&c| !c.is_control() && !overrides_direction(c)).take(MAX_QUOTED_CHARS).collect()
 }
 
-fn line_name(line: usize) -> String {
+/// Returns what a message calls a line of a file, such as "Line 7".
+pub fn line_name(line: usize) -> String {
     t!("import-line", line = line.to_string())
 }
 
