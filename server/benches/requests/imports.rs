@@ -200,7 +200,7 @@ async fn import_in_console(browser: &mut Browser, key: &mut Authenticator, file:
     let url = timed(&mut longest, browser.answer_step_up(key)).await.location().expect("a redirect");
 
     let mut page = browser.get(&url).await;
-    while page.header("refresh").is_some() {
+    while !page.texts("progress").is_empty() {
         sleep(Duration::from_secs(2)).await;
         page = browser.get(&url).await;
     }

@@ -6,7 +6,6 @@
 use std::time::Duration;
 
 use data_encoding::HEXLOWER;
-use http::header;
 use postern_core::metrics::best_effort;
 use postern_identity::long_job::{JobProgress, LongJob};
 use serde::{Deserialize, Serialize};
@@ -17,7 +16,7 @@ use crate::prelude::*;
 /// How long a request waits for its import.
 const MAX_WAIT: Duration = Duration::from_secs(3);
 
-/// How often the job stores its progress, and the page is reloaded.
+/// How often the job stores its progress.
 const INTERVAL: Duration = Duration::from_secs(2);
 
 /// If a job has stored nothing for this long, its instance has stopped.
@@ -157,7 +156,11 @@ async fn load_page(imported: Imported, visitor: Visitor, mut frame: Frame) -> Ui
     let banner = match state {
         Some(ImportState::Running { progress, at }) if frame.now < at + MAX_SILENCE => {
             let view = view! { <ConsolePage frame title=title.clone()>{progress_panel(progress)}</ConsolePage> };
-            return Ok(page_reply(title, view).header(header::REFRESH, INTERVAL.as_secs()));
+            return Ok(reloading_page_reply(title, view));
+        }
+        Some(ImportState::Running { progress: JobProgress { done, total }, .. }) => {
+            let [done, total] = [done, total.unwrap_or(done)].map(i18n::number);
+            Some(warning_banner(t!("console-import-progress", "stopped", done = done, total = total)))
         }
         Some(ImportState::Done(summary)) => return Ok(imported.done(summary)),
         Some(ImportState::Stopped(Some(refusal))) => {

@@ -56,6 +56,18 @@ async fn open_tile(browser: &mut Browser) -> TestResponse {
     browser.open(&home.attribute("a.tile", "href").expect("a tile")).await
 }
 
+#[tokio::test]
+async fn browser_checks_the_other_fields_before_the_secret_is_sent() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut ada, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+
+    let page = ada.open(NEW).await;
+
+    let checked = "form:not([novalidate]) :is([required][maxlength='40'], [type=url])";
+    assert_eq!(page.attributes(checked, "name"), ["name", "url"]);
+    assert!(page.attribute(".guide-link a", "href").is_some_and(|url| url.ends_with("#shared-accounts")));
+}
+
 on_each_store! {
     async fn trial_of_the_form_does_not_store_the_secret(backend: Backend) {
         let app = TestApp::open(backend).await;

@@ -97,8 +97,11 @@ impl<'a> Fields<'a> {
 
     /// Renders the field for the address of the site at which a shared account is.
     pub fn site(&self) -> AnyView {
-        let label = optional(&t!("console-app-start-page"));
-        self.line("url", self.saved.url.as_deref(), label, t!("console-shared-account", "site"))
+        let (field, value) = (self.field("url"), self.saved.url.as_deref().unwrap_or_default());
+        let (label, hint) = (optional(&t!("console-app-start-page")), t!("console-shared-account", "site"));
+        let presence = Presence::Optional;
+        view! { <TextField field label value hint presence kind="url" maxlength=MAX_URI_LEN autocomplete="off" /> }
+            .into_any()
     }
 
     /// Renders the field for the secret of a shared account. It is always empty, and optional once a secret is saved.

@@ -7,7 +7,7 @@ use postern_management::{ApplicationView, ConnectionKind};
 
 use super::access::{initial_shared_account_fields, parse_initial_fields};
 use super::fields::Fields;
-use super::new::{add_form, form_view, register, show_connection};
+use super::new::{form_view, register, show_connection};
 use crate::prelude::*;
 use crate::trial::tried_form;
 
@@ -22,8 +22,15 @@ async fn load_form(admin: Management, frame: Frame) -> UiResult {
     let empty = ApplicationFields::default();
     let fields = Fields::new(AddSharedAccount::PATH, &empty);
     let access = initial_shared_account_fields(AddSharedAccount::PATH, admin.groups().list().await?);
-    let fields = vec![fields.name(), fields.site(), fields.totp_secret(), access].into_any();
-    let page = form_view(frame, t!("console-shared-account"), add_form(AddSharedAccount::PATH, fields));
+    let (field, hint) = (field!(AddSharedAccount.name), t!("console-app-name-hint"));
+    let name = view! { <TextField field label=t!("console-name") hint maxlength=40 autocomplete="off" /> }.into_any();
+    let fields = vec![name, fields.site(), fields.totp_secret(), access];
+
+    // A refused form comes back without its secret, so the browser checks the other fields before it submits them.
+    let (label, cancel) = (t!("console-app-add"), paths::APPLICATIONS.path());
+    let form =
+        view! { <Form action=AddSharedAccount::PATH label cancel validated_by=ValidatedBy::Browser>{fields}</Form> };
+    let page = form_view(frame, t!("console-shared-account"), form.into_any());
     Ok(page_reply(t!("console-app-add"), page))
 }
 

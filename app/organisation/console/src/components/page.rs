@@ -18,6 +18,12 @@ pub fn page_reply(title: impl AsRef<str>, view: impl IntoAny) -> Reply {
     Reply::page(title, SCRIPTS, view)
 }
 
+/// Responds like [`page_reply`], with a page that reloads itself every two seconds to follow a job.
+pub fn reloading_page_reply(title: impl AsRef<str>, view: impl IntoAny) -> Reply {
+    let fallback = view! { <NoScript><meta http-equiv="refresh" content="2" /></NoScript> };
+    Reply::page(title, &[SCRIPTS, &["reload.js"]].concat(), (view.into_any(), fallback))
+}
+
 /// One of several links that switch what a page shows: a tab, a filter chip or an entry of a menu.
 #[derive(Clone, Debug, Default)]
 pub struct NavLink {

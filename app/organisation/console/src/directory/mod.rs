@@ -11,17 +11,12 @@ mod link;
 mod lists;
 mod notices;
 
-use http::header;
-
 pub(super) use notices::health_problem;
 
 use crate::prelude::*;
 use postern_directory::{DirectoryStatus, Progress, Report, RunKind};
 
 const PAGE: Page = paths::DIRECTORY;
-
-/// How often the page reloads while it shows the progress of a run, in seconds.
-const REFRESH_SECS: u32 = 2;
 
 /// What is known about a connected directory.
 pub(super) struct Directory {
@@ -63,8 +58,8 @@ async fn load_page(admin: Management, frame: Frame) -> UiResult {
     let Some(directory) = Directory::load(&admin).await? else {
         return Ok(page_reply(title, not_connected_view(frame)));
     };
-    let reply = page_reply(title, view(frame, &directory));
-    Ok(if directory.followed_run().is_some() { reply.header(header::REFRESH, REFRESH_SECS) } else { reply })
+    let view = view(frame, &directory);
+    Ok(if directory.followed_run().is_some() { reloading_page_reply(title, view) } else { page_reply(title, view) })
 }
 
 fn view(frame: Frame, directory: &Directory) -> AnyView {

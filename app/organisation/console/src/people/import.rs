@@ -18,8 +18,10 @@ const PAGE: Page = paths::IMPORT;
 /// How many people a preview lists.
 const MAX_ROWS: usize = 1_000;
 
-/// How many people the page that asks for the passkey lists, and how many bytes they may take up in the session's note.
-const MAX_SUMMARIZED: usize = 100;
+/// How many people of a file the page that asks for the passkey lists. The preview has just shown the others.
+const MAX_SUMMARIZED: usize = 5;
+
+/// How many bytes the people of a summary may take up in the session's note.
 const MAX_SUMMARIZED_BYTES: usize = 12 * 1024;
 
 const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben@example.org,Ben Cole,staff";
@@ -74,30 +76,31 @@ pub fn describe_report(report: &InvitationReport, holds_emails: bool) -> String 
 
 async fn summarize(admin: Management, form: Import) -> UiResult<ActionSummary> {
     let groups = parse_groups(&form.groups.join(","), &[])?;
-    Ok(summarize_preview(&admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?))
+    let preview = admin.invitations().preview_import(form.file.text(), &groups, i18n::current()).await?;
+    Ok(summarize_preview(&preview, MAX_SUMMARIZED))
 }
 
-/// Puts everything that the preview page shows into a summary for the page that asks for the passkey.
-pub fn summarize_preview(ImportPreview { people, report, .. }: &ImportPreview) -> ActionSummary {
+/// Puts what the preview page shows into a summary for the page that asks for the passkey: first the totals, and then up
+/// to `max_people` people.
+pub fn summarize_preview(ImportPreview { people, report, .. }: &ImportPreview, max_people: usize) -> ActionSummary {
     let mut summary = ActionSummary::new(t_count!("console-import", "send", count = people.len()));
-    let mut bytes = 0;
-    for person in people.iter().take(MAX_SUMMARIZED) {
-        let line = person_in_one_line(person);
-        bytes += line.len();
-        if bytes > MAX_SUMMARIZED_BYTES {
-            break;
-        }
-        summary = summary.detail(status(person).0, line);
-    }
-    if let omitted @ 1.. = people.len() - summary.details.len() {
-        summary = summary.detail(t!("console-bulk-others"), i18n::number(omitted));
-    }
-
     for (title, names) in name_lists(report) {
         summary = summary.detail(title, names.join(", "));
     }
     let (title, skipped) = skipped_people(report, IMPORT_SUMMARY_LIMIT);
-    warnings(report).fold(summary.detail(title, skipped.join(" ")), ActionSummary::consequence)
+    summary = summary.detail(title, skipped.join(" "));
+
+    let mut bytes = 0;
+    for (index, person) in people.iter().enumerate() {
+        let line = person_in_one_line(person);
+        bytes += line.len();
+        if index == max_people || bytes > MAX_SUMMARIZED_BYTES {
+            summary = summary.detail(t!("console-bulk-others"), i18n::number(people.len() - index));
+            break;
+        }
+        summary = summary.detail(status(person).0, line);
+    }
+    warnings(report).fold(summary, ActionSummary::consequence)
 }
 
 /// Describes a planned invitation. The display name comes last, because it could imitate the other parts.

@@ -10,6 +10,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::wait;
 
+use super::import_progress::reloads_itself;
 use crate::organisation::admin_api::roles::{sign_in_admin, submit_with_key};
 use crate::sign_in::step_up::STALE_SECS;
 
@@ -137,7 +138,7 @@ async fn long_run_outlives_its_request_and_the_page_follows_it() {
     portal.directory.hold();
     let response = portal.browser.post_form(RUN, &[("action", "preview")]).await;
     let page = portal.browser.follow(response).await;
-    assert_eq!((page.header("refresh"), page.texts("progress").len()), (Some("2"), 1));
+    assert_eq!((reloads_itself(&page), page.texts("progress").len()), (true, 1));
     assert!(!page.has_form(RUN));
 
     let second = portal.browser.post_form(RUN, &[("action", "sync")]).await;
@@ -145,7 +146,7 @@ async fn long_run_outlives_its_request_and_the_page_follows_it() {
 
     portal.directory.release();
     let page = portal.result().await;
-    assert_eq!(page.header("refresh"), None);
+    assert!(!reloads_itself(&page));
     assert!(page.has_form(CONFIRM));
 }
 
@@ -159,7 +160,7 @@ async fn page_does_not_reload_while_a_scheduled_run_reads() {
 
     let page = portal.browser.open(PAGE).await;
     assert_says(&page, "A scheduled run is reading the directory");
-    assert_eq!(page.header("refresh"), None);
+    assert!(!reloads_itself(&page));
     run.abort();
 }
 

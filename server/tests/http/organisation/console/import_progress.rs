@@ -36,6 +36,11 @@ impl StoreDecorator for SlowBatches {
     }
 }
 
+pub fn reloads_itself(page: &TestResponse) -> bool {
+    let has_script = page.attributes("script", "src").iter().any(|url| url.starts_with("/assets/reload."));
+    has_script && page.body.contains(r#"<noscript><meta http-equiv="refresh" content="2""#)
+}
+
 /// An import of 80 entries whose second half is waiting for the store.
 struct StalledImport {
     store: Arc<SlowBatches>,
@@ -55,7 +60,7 @@ impl StalledImport {
 
         let page = browser.get(&url).await;
         assert_eq!(page.texts("label[for=progress]"), ["Saved: 40 of 80"], "{}", page.text());
-        assert_eq!(page.header("refresh"), Some("2"));
+        assert!(reloads_itself(&page), "{page:?}");
         Self { store, portal, browser, url }
     }
 
@@ -70,7 +75,7 @@ impl StalledImport {
 
     /// Returns the text that the browser shows once the page no longer reloads itself.
     async fn result(&mut self) -> String {
-        until("the import ends", async || self.browser.clone().get(&self.url).await.header("refresh").is_none()).await;
+        until("the import ends", async || !reloads_itself(&self.browser.clone().get(&self.url).await)).await;
         let page = self.browser.get(&self.url).await;
         self.browser.follow(page).await.text()
     }
@@ -112,7 +117,8 @@ async fn page_stops_showing_progress_when_the_instance_of_the_import_falls_silen
 
     let page = browser.get(&import.url).await;
 
-    assert!(page.text().contains("import the same file again") && page.header("refresh").is_none(), "{page:?}");
-    assert!(import.browser.get(&import.url).await.header("refresh").is_some());
+    assert!(page.text().contains("import the same file again") && !reloads_itself(&page), "{page:?}");
+    assert!(page.text().contains("at least 40 of 80"), "{page:?}");
+    assert!(reloads_itself(&import.browser.get(&import.url).await));
     drop(import.portal);
 }

@@ -173,7 +173,7 @@ async fn large_import_waits_for_the_passkey_and_needs_one_touch() {
     let interrupted = browser.post(&preview, "/forms/admin/invitations/import", &[]).await;
     let summary = browser.get("/step-up").await.texts(".action-summary dd");
     let people = ["jose@example.org (jose) · finance", "zoe@example.org (zoe) · finance"];
-    assert_eq!(summary, ["Send 2 invitations", people[0], people[1], "finance (2)", "finance"]);
+    assert_eq!(summary, ["Send 2 invitations", "finance (2)", "finance", people[0], people[1]]);
 
     verify_key(&mut browser, &mut key, interrupted).await;
     assert_eq!(app.services().organisation.management.groups().list().await.expect("a store")[0].members, 2);

@@ -310,6 +310,48 @@ async fn passkey_page_of_an_import_or_a_list_says_what_the_preview_says() {
     assert!(text.contains("(tom.jones)") && text.contains("(earlier) · interns, staff"), "{text}");
 }
 
+#[tokio::test]
+async fn passkey_page_of_a_large_import_has_its_totals_before_a_few_people() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    app.advance(STALE_SECS);
+    let rows: Vec<_> = (0..20).map(|number| format!("p{number}@example.org,sales")).collect();
+
+    let preview = browser.post_form(PREVIEW, &[("file", &format!("email,groups\n{}", rows.join("\n")))]).await;
+    let summary = browser.submit(&preview, IMPORT, &[]).await.texts(".action-summary dd");
+
+    assert_eq!(summary[..3], ["Send 20 invitations", "sales (20)", "sales"]);
+    assert_eq!(summary[8..], ["15"]);
+}
+
+#[tokio::test]
+async fn passkey_page_of_a_key_file_names_its_ignored_columns() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, _) = sign_in_admin_with_key(&app, Some(Role::Administrator)).await;
+    app.advance(STALE_SECS);
+
+    let fields = [("file", &*format!("serial,seed,Batch\nTK1,{:040},7", 1)), ("password", "")];
+    let interrupted = browser.post_form("/forms/admin/hardware-tokens/import", &fields).await;
+
+    assert_eq!(browser.follow(interrupted).await.texts(".action-summary dd")[1..], ["1", "Batch", "TK1"]);
+}
+
+#[tokio::test]
+async fn pasted_table_names_its_ignored_columns_before_anybody_is_invited() {
+    let (app, mut browser) = portal(Role::HelpDesk).await;
+    let invitations = app.services().admin.invitations();
+    let table = [("address", "Email\tOffice\tStatus\nbruno@example.org\t1\tActive\ncarmen@example.org\t2\tSuspended")];
+    let page = browser.open("/admin/people/invite").await;
+
+    let page = browser.submit(&page, INVITE, &table).await;
+    assert!(page.texts("main .banner").concat().contains("ignore these columns: Office."), "{}", page.text());
+    assert_eq!(invitations.list(None).await.expect("invitations").items, []);
+
+    let list = browser.submit(&page, INVITE, &table).await;
+    assert!(list.text().contains("carmen@example.org: Skipped"), "{}", list.text());
+    assert_eq!(invitations.list(None).await.expect("invitations").items.len(), 1);
+}
+
 /// Opens the console of a demo on `store`. Its administrator needs no passkey.
 pub async fn demo_console(store: &Arc<impl Store>, settings: Settings) -> (TestPortal, Browser) {
     let portal = TestPortal::with_settings(store.clone(), Settings { is_demo: true, ..settings }).await;
