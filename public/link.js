@@ -6,9 +6,15 @@
  * Mail scanners run this script too, so posting a link never uses it up.
  */
 
+/**
+ * Returns whether the server will find a ticket in a link, whose `=` a mail filter may have encoded.
+ * @param {string} link
+ */
+export const hasTicket = (link) => /ticket(?:=|%3[Dd])/u.test(link);
+
 function postLink() {
   const { href, pathname } = location;
-  if (!href.includes("ticket=")) return;
+  if (!hasTicket(href)) return;
   // Take the ticket out of the address bar, and so out of the tab's history and the `Referer` header.
   history.replaceState(null, "", location.origin + pathname);
 
@@ -19,8 +25,8 @@ function postLink() {
   form.submit();
 }
 
-postLink();
-// The browser does not load the page again if somebody enters a link that differs only after the `#`.
-addEventListener("hashchange", postLink);
-
-export {};
+if (typeof document !== "undefined") {
+  postLink();
+  // The browser does not load the page again if somebody enters a link that differs only after the `#`.
+  addEventListener("hashchange", postLink);
+}

@@ -38,11 +38,15 @@ test("the language menu overrides the invitation", { tag: "@slow" }, async ({ co
   await expect(zoe.page.locator("html")).toHaveAttribute("lang", "en");
 });
 
-test("an invitation with its ticket in the query opens too", async ({ company }) => {
+test("an invitation opens with its ticket in the query, or after a mail filter has encoded it", async ({ company }) => {
+  const link = await inviteInGerman(company);
   const zoe = await company.newBrowser(ZOE);
-  await zoe.account.openLink((await inviteInGerman(company)).replace("#", "?"));
 
-  await expect(zoe.button("Einladung annehmen")).toBeVisible();
+  for (const start of ["?ticket=", "%23ticket=", "#ticket%3D", "%23ticket%3D"]) {
+    await zoe.account.openLink(link.replace("#ticket=", start));
+    await expect(zoe.button("Einladung annehmen")).toBeVisible();
+  }
+  expect(company.portal.log).not.toContain(link.split("ticket=")[1]);
 });
 
 test("a browser without passkeys is told so before the link is used up", async ({ company }) => {

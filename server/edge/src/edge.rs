@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use axum::Router;
 use axum::extract::{MatchedPath, Request};
-use axum::response::Response;
+use axum::response::{IntoResponse as _, Redirect, Response};
 use axum::routing::Route;
 use futures::FutureExt as _;
 use http::request::Parts;
@@ -39,7 +39,7 @@ use super::guard::Guard;
 use super::network::Proxies;
 use super::run_to_completion::RunToCompletion;
 use super::{headers, language, replication};
-use crate::{health, proxy_report};
+use crate::{health, proxy_report, redirects};
 
 pub struct Edge {
     site: Site,
@@ -258,6 +258,13 @@ impl Edge {
         route: &Route,
         handlers: Option<&Handlers>,
     ) -> Result<Response, Response> {
+        // This comes first, so that no other page is shown at an address with a ticket in its path.
+        if summary.format == ErrorFormat::Page
+            && parts.method.is_safe()
+            && let Some(location) = redirects::restore_fragment(&parts.uri)
+        {
+            return Err(Redirect::to(&location).into_response());
+        }
         if let Some(demo) = &self.demo
             && let Some(response) = demo.check(&parts, summary.network, &self.site, summary.format).await
         {

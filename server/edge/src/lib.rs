@@ -7,6 +7,7 @@
 //! | `network` | Determines the client's network |
 //! | `admission` | Limits the requests in flight per network, and sheds load |
 //! | `language` | Negotiates the language |
+//! | `redirects` | Repairs a link whose `#` a mail filter has encoded |
 //! | `demo` | In a demo, takes the origin from the request, and checks the token |
 //! | `guard` | Checks the target length, `Host` and the origin (CSRF) |
 //! | `body` | Buffers the request body within limits |

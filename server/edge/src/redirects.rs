@@ -1,7 +1,8 @@
-//! Redirects paths with a trailing slash to their canonical form.
+//! Redirects paths with a trailing slash or an encoded `#` to their canonical form.
 
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, Uri, header};
+use postern_web::ui::path;
 
 /// Fallback handler: redirects to the canonical path, or returns 404.
 #[allow(clippy::unused_async, reason = "an axum handler")]
@@ -11,6 +12,14 @@ pub async fn redirect(uri: Uri) -> Response {
         Some(location) => (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response(),
         None => StatusCode::NOT_FOUND.into_response(),
     }
+}
+
+/// Returns the URL of a page whose `#` a mail filter has turned into `%23`, as in `/invitation%23ticket=…`. Returns
+/// `None` for any other URL.
+pub(crate) fn restore_fragment(uri: &Uri) -> Option<String> {
+    let (page, fragment) = uri.path().split_once("%23").filter(|(page, _)| path::is_local(page))?;
+    let query = uri.query().map_or_default(|query| format!("?{query}"));
+    Some(format!("{page}{query}#{fragment}"))
 }
 
 /// Strips trailing slashes. Returns `None` if there are none, or if the path could cause an open redirect (`//host`,
@@ -33,6 +42,24 @@ fn strip_trailing_slashes(uri: &Uri) -> Option<HeaderValue> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn encoded_fragment_is_restored_without_open_redirect() {
+        for (requested, location) in [
+            ("/invitation%23ticket=a-B_3", Some("/invitation#ticket=a-B_3")),
+            ("/not-me%23ticket%3Da?utm_source=mail", Some("/not-me?utm_source=mail#ticket%3Da")),
+            ("/%23ticket=a", Some("/#ticket=a")),
+            ("/quorum/a-B_3%23entry", Some("/quorum/a-B_3#entry")),
+            ("/invitation", None),
+            ("/sign-in?return=%23", None),
+            ("//evil.example%23ticket=a", None),
+            ("//evil%23ticket=a", None),
+            ("/\\evil%23ticket=a", None),
+            ("/%2fevil%23ticket=a", None),
+        ] {
+            assert_eq!(restore_fragment(&requested.parse().expect(requested)).as_deref(), location, "{requested}");
+        }
+    }
 
     #[test]
     fn trailing_slashes_are_removed_without_open_redirect() {

@@ -112,6 +112,15 @@ async fn token_moves_into_a_cookie_and_ends_with_the_process() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn link_with_an_encoded_fragment_is_repaired_before_the_token_is_checked() {
+    let app = shared_demo().await;
+
+    let response = browser(&app, LAN).get(&format!("/%23ticket={TOKEN}")).await;
+
+    assert_eq!((response.status, response.header("location")), (303, Some(&*format!("/#ticket={TOKEN}"))));
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn valid_api_key_stands_in_for_the_token_only_in_the_mfa_api() {
     let app = shared_demo().await;
     let owner = "ops@shop.example".parse().expect("an address");

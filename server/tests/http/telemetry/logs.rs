@@ -98,6 +98,9 @@ on_each_store! {
             tracker.add_secret(vault_value);
         }
 
+        tracker.add_secret("dGlja2V0LW9mLUFkYQ");
+        assert_eq!(tracker.browser.get("/invitation%23ticket=dGlja2V0LW9mLUFkYQ").await.status, 303);
+
         let probe = tracker.browser.get(&format!("/quorum/AAAAAAAAAAAAAAAAAAAAAA?{}", "x".repeat(7_000))).await;
         let request_id = probe.header("x-request-id").expect("an id").to_owned();
         let spoofed = tracker.browser.request(Method::GET, "/healthz").header("x-request-id", "0000000000000000");

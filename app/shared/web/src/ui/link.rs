@@ -118,17 +118,19 @@ pub(super) fn PasteForm(page: Page, kind: Kind) -> impl IntoView {
 mod tests {
     use super::*;
 
+    /// The tests of `public/link.js` read the same table.
     #[test]
-    fn ticket_is_found_in_every_form_of_a_link() {
-        for link in [
-            "https://id.example.org/not-me#ticket=a-B_3",
-            "https://id.example.org/not-me?ticket=a-B_3",
-            " <https://id.example.org/not-me#ticket=a-B_3>. ",
-            "https://filter.example/?url=https%3A%2F%2Fid.example.org%2Fnot-me%23ticket%3Da-B_3&data=1",
-            "a-B_3",
-        ] {
-            assert_eq!(ticket_in(link).expose(), "a-B_3", "{link}");
+    fn ticket_is_found_in_every_form_of_a_link_and_in_no_other_link() {
+        let table = include_str!("../../../../../public/tests/ticket-links.json");
+        let table: serde_json::Value = serde_json::from_str(table).expect("a table");
+        let ticket = table["ticket"].as_str().expect("a ticket");
+
+        for (list, is_found) in [("links with the ticket", true), ("links without a ticket", false)] {
+            for link in table[list].as_array().expect(list) {
+                assert_eq!(ticket_in(link.as_str().expect("a link")).expose() == ticket, is_found, "{link}");
+            }
         }
+        assert_eq!(ticket_in(ticket).expose(), ticket);
     }
 
     #[test]

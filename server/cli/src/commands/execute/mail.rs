@@ -11,6 +11,7 @@ use postern_identity::accounts::tables;
 use postern_identity::admission::{INVITATION, check_invitation_link};
 use postern_identity::audit::Action;
 use postern_identity::email::{HeldEmail, HeldEmails};
+use postern_web::ui::link::ticket_in;
 use serde_json::{Value, json};
 
 use crate::reply::{CommandError, Output};
@@ -70,7 +71,7 @@ async fn working_link(admin: &Admin, email: &HeldEmail) -> Result<Option<String>
     // Take the last match. The inviter's personal note comes before the real link, and could contain a fake link.
     let path = format!("{INVITATION}#ticket=");
     let Some(link) = email.text.expose().split_whitespace().rfind(|word| word.contains(&path)) else { return Ok(None) };
-    let ticket = link.split_once(&path).and_then(|(_, text)| backend.open_link(&tables::invitation_ticket(), text));
+    let ticket = backend.open_link(&tables::invitation_ticket(), ticket_in(link).expose());
     let Some(ticket) = ticket else { return Ok(None) };
 
     let user = admin.repository.load_or_default(ticket.user, backend.now()).await?;
