@@ -379,7 +379,7 @@ def admin_token() -> dict[str, str]:
 @fixture("POST /admin/accounts/{account}/actions")
 def account():
     new_session(signed_in=True)
-    return Fixture(path={"account": next(reversed(inboxes))}, body={"action": "unblock"})
+    return Fixture(path={"account": next(reversed(inboxes))}, body={"action": "unblock", "value": None, "fingerprint": None})
 
 
 @fixture("DELETE /admin/reserved-addresses/{address}")

@@ -91,7 +91,7 @@ def before_call(context, case, kwargs):
             case.body = {name: value for name, value in case.body.items() if value is not None}
         reconcile_quorum_body(case.path, case.body)
     if case.path in CEREMONY_PATHS and not case.meta.is_negative_at(ParameterLocation.HEADER):
-        # Parameters in headers would make the portal ignore the generated body.
+        # Parameters in headers would make the portal refuse the generated body.
         for parameter in case.operation.definition.raw["parameters"]:
             # A shared header is a reference that ends with its name.
             case.headers.pop(parameter.get("name") or parameter["$ref"].rpartition("/")[2], None)

@@ -6,16 +6,16 @@ use std::time::Duration;
 use crate::error::{ManagementRefusal, Result};
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::response::{IntoResponse, Response};
+use http::header;
 use http::request::Parts;
-use http::{Method, header};
 use postern_core::engine::InternalError;
 use postern_core::model::{AdminTokenValue, Network, Permission, SessionContext};
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 use postern_core::{assurance, metrics};
 use postern_identity::audit::{Actor, ActorKind, ActorToken};
 use postern_identity::sessions::SessionState;
+use postern_web::api::ToProblem;
 use postern_web::api::header::bearer_token;
-use postern_web::api::{Problem, ToProblem};
 use postern_web::session::Notes;
 use strum::VariantArray as _;
 
@@ -147,13 +147,6 @@ impl FromRequestParts<Authorizer> for Management {
         };
         let mut admin =
             admin.map_err(|error| ([(header::WWW_AUTHENTICATE, "Bearer")], error.to_problem()).into_response())?;
-
-        // A caller who adds `?dry_run=true` to a route without a dry run must not get a real change. The `PATCH` routes
-        // check their own queries.
-        let takes_query = request.method.is_safe() || request.method == Method::PATCH;
-        if !takes_query && request.uri.query().is_some_and(|query| !query.is_empty()) {
-            return Err(Problem::invalid("The query", "empty, because this route has no parameters").into_response());
-        }
 
         // Ignore a malformed path here, because the handler's own extractor reports it.
         let parameters = RawPathParams::from_request_parts(request, authorizer).await;

@@ -98,12 +98,13 @@ async fn begin(State(keys): State<PasskeyService>, request: Parts) -> ApiResult<
 async fn finish(
     State(keys): State<PasskeyService>,
     request: Parts,
-    body: ApiResult<Json<AuthenticationResponse>>,
+    body: ApiResult<BrowserJson<AuthenticationResponse>>,
 ) -> ApiResult<impl IntoResponse> {
-    let cookie = body.as_ref().ok().and_then(|Json(assertion)| keys.ceremony_cookie(&request.headers, assertion));
+    let cookie =
+        body.as_ref().ok().and_then(|BrowserJson(assertion)| keys.ceremony_cookie(&request.headers, assertion));
     let start = if cookie.is_some() { StartSession::OrTransient } else { StartSession::Never };
     let ActiveSession { context, control, .. } = ActiveSession::extract_even_if_remembered(&request, start).await?;
-    let Json(assertion) = body?;
+    let BrowserJson(assertion) = body?;
     if context.is_signed_in() {
         return Err(already_signed_in());
     }

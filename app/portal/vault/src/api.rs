@@ -1,6 +1,8 @@
 //! `/api/v1/vault`: storage for client-side encrypted entries, compatible with the `open2fa` CLI. The `X-User-Hash`
 //! header is the only credential.
 
+use std::collections::BTreeMap;
+
 use axum::extract::FromRequestParts;
 use axum::response::{IntoResponse, Response};
 use http::HeaderMap;
@@ -194,7 +196,7 @@ struct GivenChanges {
     /// The version of the vault to which the changes apply. Leave it out to create a vault.
     #[schema(example = json!(null))]
     version: Option<String>,
-    /// The entries to replace. Each keeps its position.
+    /// The entries to replace. Each keeps its position, which must not be repeated here or in `remove`.
     #[serde(default)]
     #[schema(max_items = 1000, example = json!([]))]
     replace: Vec<PlacedEntry>,
@@ -394,13 +396,16 @@ impl NewEntry {
 }
 
 impl GivenChanges {
-    fn parse(self) -> Result<Changes> {
+    fn parse(self) -> ApiResult<Changes> {
         if self.replace.len().max(self.remove.len()) > MAX_ENTRIES {
-            return Err(InvalidText::Totps.into());
+            return Err(VaultRefusal::from(InvalidText::Totps).into());
         }
-        let replaced = self.replace.into_iter().map(|it| Ok((it.position.into(), Some(it.entry.parse()?))));
-        let removed = self.remove.into_iter().map(|position| Ok((position.into(), None)));
-        let updates = replaced.chain(removed).collect::<Result<_>>()?;
+        let mut updates: BTreeMap<usize, _> = self.remove.into_iter().map(|position| (position.into(), None)).collect();
+        for PlacedEntry { position, entry } in self.replace {
+            if updates.insert(position.into(), Some(entry.parse()?)).is_some() {
+                return Err(Problem::invalid("replace", "without a position that is repeated, or is also in remove"));
+            }
+        }
         Ok(Changes { version: self.version, updates, additions: parse_entries(self.add)? })
     }
 }

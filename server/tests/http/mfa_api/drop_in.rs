@@ -102,6 +102,9 @@ async fn api_key_management_is_compatible_with_version_3_of_serverless_mfa_api()
     let secret = activated["apiSecret"].as_str().expect("a secret").to_owned();
     let rotation = json!({ "newKeyId": key, "newKeySecret": secret });
     old.call_unauthenticated(Method::POST, "/api-key/rotate", rotation.clone()).await.problem(400, "malformed");
+    let half = json!({ "oldKeySecret": "other", "newKeyId": key, "newKeySecret": secret });
+    let problem = old.post("/api-key/rotate", half).await.problem(400, "malformed");
+    assert_eq!(problem["detail"], "The member oldKeyId is missing.");
     let rotated = old.post("/api-key/rotate", rotation).await.expect(200);
     let counts = json!({ "totp": { "complete": 1, "incomplete": 0 }, "webauthn": { "complete": 0, "incomplete": 0 } });
     assert_eq!(rotated, counts);
@@ -184,9 +187,11 @@ async fn webauthn_accepts_the_request_formats_of_serverless_mfa_api_clients() {
         });
     service.http.send(request).await.expect(200);
 
+    // The PHP client sends `[]` to every route that takes no body.
+    service.call_with_headers(Method::POST, LOGIN, json!([]), &preferences).await.expect(200);
     let removal = "/webauthn/credential/u2f";
     service
-        .call_with_headers(Method::DELETE, removal, Value::Null, &headers(SHOP, Some(CHOSEN_USER_ID)))
+        .call_with_headers(Method::DELETE, removal, json!([]), &headers(SHOP, Some(CHOSEN_USER_ID)))
         .await
         .problem(404, "not-enrolled");
     begin(&mut service, LOGIN, SHOP, Some(CHOSEN_USER_ID)).await.expect(200);

@@ -224,6 +224,9 @@ async fn enrolment_returns_400_if_the_caller_supplies_its_own_secret() {
         browser.api_post("/hotp", body.clone()).await,
     ] {
         let problem = response.expect(400);
-        assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains("\"secret\"")), "{problem}");
+        assert!(
+            problem["detail"].as_str().is_some_and(|detail| detail == "The member secret is unknown."),
+            "{problem}"
+        );
     }
 }

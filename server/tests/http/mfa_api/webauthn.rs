@@ -320,13 +320,19 @@ on_each_store! {
         service.post(REGISTER, body).await.problem(400, "bad-setting");
     }
 
-    async fn user_id_in_the_body_is_ignored_if_the_request_passes_parameters_in_headers(backend: Backend) {
+    async fn user_id_in_the_body_is_refused_if_the_request_passes_parameters_in_headers(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let (victim, _) = register_key(&mut service, SHOP, None, &mut Authenticator::new(1)).await;
-        let body = json!({ "rpId": "shop.example", "rpOrigin": SHOP, "username": "eve", "userUuid": victim });
-        let options = service.call_with_headers(Method::POST, REGISTER, body, &headers(SHOP, None)).await.expect(200);
-        assert_ne!(options["uuid"], victim);
+        for route in [REGISTER, LOGIN] {
+            let user_headers = headers(SHOP, Some(UNKNOWN_ID));
+            let response = service.call_with_headers(Method::POST, route, json!({ "userUuid": victim }), &user_headers).await;
+            let problem = response.problem(400, "malformed");
+            assert!(problem["detail"].to_string().contains("userUuid has no effect"), "{problem}");
+
+            let text = json!("userVerification=required");
+            service.call_with_headers(Method::POST, route, text, &user_headers).await.problem(400, "malformed");
+        }
     }
 
     // Other API keys cannot read the list.

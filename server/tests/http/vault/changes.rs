@@ -25,7 +25,10 @@ on_each_store! {
         laptop.call(Method::PATCH, changes).await.problem(409, "vault-changed");
 
         let too_many = entries((0..998).map(|number| number.to_string()));
+        let twice = json!([replace(0, "x")[0], replace(0, "y")[0]]);
         for (changes, status, kind) in [
+            (json!({ "version": second, "replace": twice }), 400, "bad-setting"),
+            (json!({ "version": second, "replace": replace(0, "x"), "remove": [0] }), 400, "bad-setting"),
             (json!({ "version": second, "replace": replace(0, "x"), "add": too_many }), 409, "too-many-entries"),
             (json!({ "version": second, "remove": [0, 3] }), 409, "entry-gone"),
             (json!({ "version": second, "replace": replace(0, "C") }), 400, "bad-setting"),

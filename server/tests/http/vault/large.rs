@@ -1,7 +1,7 @@
 //! Large request bodies in the vault API.
 
 use reqwest::Method;
-use serde_json::{Value, json};
+use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
 use testkit::on_each_store;
@@ -10,9 +10,10 @@ use tokio::net::TcpStream;
 
 use crate::vault::api::{HASH, TOTPS, VaultClient, with_user_hash};
 
-/// Builds a body that serializes to exactly `bytes` bytes.
-fn body(bytes: usize) -> Value {
-    json!({ "totps": [], "filled": "x".repeat(bytes - r#"{"filled":"","totps":[]}"#.len()) })
+/// Builds a body without entries, padded with spaces to exactly `bytes` bytes.
+fn body(bytes: usize) -> String {
+    let empty = r#"{"totps":[]}"#;
+    empty.to_owned() + &" ".repeat(bytes - empty.len())
 }
 
 /// Returns a distinct ciphertext of the maximum length.
@@ -38,8 +39,8 @@ on_each_store! {
         let large = 4_608 * 1024;
 
         for (method, limit) in [(Method::POST, large), (Method::DELETE, large), (Method::PUT, default_limit), (Method::GET, default_limit)] {
-            ada.call(method.clone(), body(limit + 1)).await.problem(413, "too-large");
-            let accepted = ada.call(method.clone(), body(limit)).await;
+            send(&mut ada, method.clone(), body(limit + 1)).await.problem(413, "too-large");
+            let accepted = send(&mut ada, method.clone(), body(limit)).await;
             assert!([200, 400, 404].contains(&accepted.status), "{method}: {accepted:?}");
         }
     }
@@ -58,7 +59,7 @@ on_each_store! {
             let mut stream = TcpStream::connect(app.address).await.expect("the server accepts connections");
             stream.write_all(partial_request.as_bytes()).await.expect("the write succeeds");
             stalled.push(stream);
-            assert_eq!(ada.call(Method::POST, body(100_000)).await.status, 200);
+            assert_eq!(send(&mut ada, Method::POST, body(100_000)).await.status, 200);
         }
 
         ada.add(json!([{ "enc_secret": "A" }])).await.expect(200);

@@ -113,6 +113,7 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
         "/forms/session/start-over",
         "/forms/account/recovery-codes",
         "/forms/account/export",
+        "/forms/account/delete/export",
         "/forms/account/key-options",
         "/forms/sign-in/key-options",
         "/setup/passkey-options",
@@ -120,11 +121,17 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
         "/api/v1/security-keys/AAAAAAAAAAAAAAAAAAAAAA/role-confirmation",
         "/api/v1/passkeys/authentication",
         "/api/v1/quorum/drills/AAAAAAAAAAAAAAAAAAAAAA/restart",
+        "/api/v1/mfa/totp/AAAAAAAAAAAAAAAAAAAAAA/unblock",
+        "/api/v1/mfa/u2f/AAAAAAAAAAAAAAAAAAAAAA/auth",
+        "/api/v1/admin/applications/AAAAAAAAAAAAAAAAAAAAAA/secrets",
     ];
     let takes_body =
         [Method::POST, Method::PUT].contains(method) && !(*method == Method::POST && bodiless.contains(&path));
-    // Clients are authenticated before the body is read.
-    let body_status = |status| takes_body.then_some(if needs_credentials(path) { 401 } else { status });
+    // Clients are authenticated before the body is read. An API route that takes no body refuses it at once.
+    let body_status = |status| {
+        let refused = (*method == Method::POST && path.starts_with("/api/")).then_some(400);
+        if takes_body { Some(if needs_credentials(path) { 401 } else { status }) } else { refused }
+    };
     let invalid = Method::from_bytes(b"PURGE").expect("a method");
     let accepts_any_host = ["/healthz", "/readyz", "/api/v1/forward-auth", "/api/v1/auth-request"].contains(&path)
         || path.starts_with("/assets/");

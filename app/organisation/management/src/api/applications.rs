@@ -31,7 +31,6 @@ struct ApplicationPath {
 
 #[derive(Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
 struct DryRun {
     /// If true, reports what the change would do without applying it.
     dry_run: Option<bool>,

@@ -35,7 +35,6 @@ enum DirectoryAction {
 
 /// What a run is to do.
 #[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
 #[schema(example = json!({ "action": "sync" }))]
 struct DirectoryRunFields {
     action: DirectoryAction,

@@ -1,9 +1,7 @@
 //! The routes of the admin API for groups.
 
-use axum::extract::Query;
 use postern_web::api::prelude::*;
 
-use super::NoParameters;
 use crate::authorizer::Authorizer;
 use crate::groups::GroupFields;
 use crate::groups::GroupView;
@@ -85,7 +83,6 @@ async fn create_group(
 )]
 async fn change_group(
     admin: Management,
-    _: Query<NoParameters>,
     Path(path): Path<GroupPath>,
     Json(fields): Json<GroupFields>,
 ) -> ApiResult<Json<GroupView>> {

@@ -45,7 +45,6 @@ async fn list_tokens(admin: Management, Query(query): Query<Cursor>) -> ApiResul
 
 /// A vendor's key file.
 #[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
 struct KeyFile {
     /// PSKC (RFC 6030), or CSV with the columns `serial`, `seed` (hexadecimal), `type`, `digits`, `period` and `counter`.
     #[schema(value_type = String, example = "serial,seed\nTK0001,3132333435363738393031323334353637383930")]

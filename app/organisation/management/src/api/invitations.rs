@@ -73,7 +73,6 @@ async fn invite(mut admin: Management, Json(fields): Json<InviteeFields>) -> Api
 
 /// A list of people to invite.
 #[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
 struct InvitationFile {
     /// CSV with the columns `address`, and optionally `name`, `username`, `groups`, `language` and `end_date`; or a
     /// user export of Google Workspace or Microsoft Entra.

@@ -110,9 +110,3 @@ struct AddressPath {
     #[param(example = "ada@example.org")]
     pub address: String,
 }
-
-/// The query of a route that takes no parameters. It rejects any parameter, so that a caller who sends `dry_run` to
-/// such a route gets an error instead of a real change.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct NoParameters {}

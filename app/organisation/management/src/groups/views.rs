@@ -68,7 +68,6 @@ impl GroupApplication {
 
 /// The settings of a group. When you change a group, a field that is missing or null keeps its current value.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
 #[schema(as = GroupSettings)]
 pub struct GroupFields {
     /// The name: up to 32 letters, digits, dots, dashes and underscores. Applications receive this name, so if you

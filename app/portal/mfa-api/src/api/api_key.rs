@@ -293,8 +293,8 @@ async fn rotate(
     headers: HeaderMap,
     Json(body): Json<RotateApiKey>,
 ) -> ApiResult<Json<RotationCounts>> {
-    let in_headers = body.old_key_id.is_none() && headers.contains_key(API_KEY);
-    let missing = |name: &str| Problem::new(problem_kind::MALFORMED, format!("The member {name} is missing."));
+    let in_headers = body.old_key_id.is_none() && body.old_key_secret.is_none() && headers.contains_key(API_KEY);
+    let missing = |name: &str| Problem::about("member", name, "is missing");
     let old = if in_headers {
         ApiCredentials { key: text(&headers, API_KEY), secret: text(&headers, API_SECRET) }
     } else {

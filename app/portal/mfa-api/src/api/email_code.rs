@@ -29,7 +29,7 @@ pub fn routes() -> ApiRouter<MfaApi> {
 
 /// A request to email a code to a user.
 #[derive(Deserialize, ToSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[serde(rename_all = "camelCase")]
 struct SendClientEmailCode {
     #[schema(format = "email", max_length = 254, example = "ada@example.org")]
     email: String,

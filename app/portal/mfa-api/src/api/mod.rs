@@ -1,9 +1,6 @@
 //! `/api/v1/mfa`: second factors for other services. A service authenticates each request with its API key and API
 //! secret.
 //!
-//! Unknown JSON fields are ignored, so a misspelt optional field would silently have no effect. Optional fields
-//! therefore also accept other common spellings, such as `client_ip` for `clientIp`.
-//!
 //! In the names of schemas and operations, `Client` means the calling service. Do not rename them, because code that
 //! services have generated from the OpenAPI document depends on those names.
 

@@ -3,7 +3,7 @@
 use data_encoding::BASE64;
 use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::RequestField;
-use postern_sign_in::factors::oath::api::{Algorithm, reject_secret};
+use postern_sign_in::factors::oath::api::Algorithm;
 use postern_web::api::prelude::*;
 
 use super::shared::{Code, UserPath, VALID, Valid, user_id};
@@ -63,9 +63,6 @@ struct BeginClientTotp {
     #[schema(minimum = 30, maximum = 60, example = 30)]
     #[serde(alias = "Period")]
     period: Option<u64>,
-    #[serde(alias = "totpKey", alias = "totp_key", alias = "Secret")]
-    #[schema(ignore)]
-    secret: Option<serde::de::IgnoredAny>,
 }
 
 /// A pending TOTP enrolment: the secret as base32, as an `otpauth:` URI and as a QR code.
@@ -110,9 +107,8 @@ struct ClientTotp {
 )]
 async fn begin(
     authenticated: AuthenticatedKey,
-    Json(BeginClientTotp { issuer, label, algorithm, digits, period, secret }): Json<BeginClientTotp>,
+    Json(BeginClientTotp { issuer, label, algorithm, digits, period }): Json<BeginClientTotp>,
 ) -> ApiResult<Json<ClientTotp>> {
-    reject_secret(secret)?;
     let setting = Setting::validate_with(algorithm.as_deref(), digits, (RequestField::Period, period))?;
     let TotpEnrolment { id, provisioning } =
         authenticated.totp().begin(setting, issuer.as_deref(), label.as_deref()).await?;

@@ -108,7 +108,7 @@ async fn begin(
 async fn finish(
     authenticated: AuthenticatedKey,
     Path(path): Path<UserPath>,
-    Json(U2fRegistration { sign_result }): Json<U2fRegistration>,
+    BrowserJson(U2fRegistration { sign_result }): BrowserJson<U2fRegistration>,
 ) -> ApiResult<StatusCode> {
     authenticated.u2f().finish_registration(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(StatusCode::NO_CONTENT)
@@ -172,7 +172,7 @@ async fn begin_auth(authenticated: AuthenticatedKey, Path(path): Path<UserPath>)
 async fn finish_auth(
     authenticated: AuthenticatedKey,
     Path(path): Path<UserPath>,
-    Json(U2fSignature { sign_result }): Json<U2fSignature>,
+    BrowserJson(U2fSignature { sign_result }): BrowserJson<U2fSignature>,
 ) -> ApiResult<Json<Valid>> {
     authenticated.u2f().finish_sign(&user_id(&path.uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(Json(VALID))
@@ -209,7 +209,7 @@ fn u2f_problem(error: UseCaseError) -> Problem {
 
 /// The browser's registration response.
 #[derive(Deserialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct U2fRegistration {
     #[schema(value_type = RegisterResponse)]
     sign_result: RawRegisterResponse,
@@ -231,7 +231,7 @@ struct RegisterResponse {
 
 /// The browser's authentication response.
 #[derive(Deserialize, ToSchema)]
-#[serde(rename_all = "camelCase")]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct U2fSignature {
     #[schema(value_type = SignResponse)]
     sign_result: RawSignResponse,

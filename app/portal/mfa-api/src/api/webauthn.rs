@@ -62,7 +62,7 @@ struct WithUuid<O> {
     path = "/webauthn/register",
     operation_id = "beginClientRegistration",
     params(CeremonyHeaders, OptionalUserHeader, ResidentKeyHeader, UserVerificationHeader),
-    request_body(content = ClientRegistrationParams, description = "The relying party and the user. Ignored if they are sent as headers."),
+    request_body(content = ClientRegistrationParams, description = "The relying party and the user. Leave the body out if you send them as headers."),
     responses(
         (
             status = OK,
@@ -127,7 +127,7 @@ async fn finish_registration(
     path = "/webauthn/login",
     operation_id = "beginClientLogin",
     params(CeremonyHeaders, CeremonyUserHeader, UserVerificationHeader),
-    request_body(content = ClientLoginParams, description = "The relying party and the user. Ignored if they are sent as headers."),
+    request_body(content = ClientLoginParams, description = "The relying party and the user. Leave the body out if you send them as headers."),
     responses(
         (status = OK, description = "The options to pass to `navigator.credentials.get()`.", body = RequestOptions),
         ErrorResponses<(MfaApiRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor)>,

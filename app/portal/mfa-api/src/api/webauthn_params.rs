@@ -2,7 +2,7 @@
 //! headers exist for compatibility with serverless-mfa-api.
 //!
 //! A service forwards data from an untrusted browser, and that browser must not be able to set a parameter. If the
-//! service uses the headers, the whole body comes from the browser, so any parameters in the body are ignored. If the
+//! service uses the headers, the whole body comes from the browser, so no parameters are read from the body. If the
 //! service uses the JSON body, only the field `credential` comes from the browser.
 //!
 //! A requirement must never be ignored, however it is spelt. Unknown members and headers are therefore refused, except
@@ -10,9 +10,9 @@
 
 use std::collections::BTreeMap;
 
-use axum::body;
 use axum::extract::{FromRequest, Request};
-use http::HeaderMap;
+use http::header::CONTENT_TYPE;
+use http::{HeaderMap, HeaderValue};
 use postern_core::factor::passkey::{
     AuthenticationResponse, AuthenticatorSelection, Bytes, RegistrationResponse, RelyingParty, RelyingPartyError,
     Requirement,
@@ -21,6 +21,7 @@ use postern_core::model::SubjectId;
 use postern_core::model::typed_text::{NameError, display_name};
 use postern_sign_in::factors::passkey::schemas::{AuthenticationResponseJSON, RegistrationResponseJSON};
 use postern_web::api::prelude::*;
+use postern_web::api::{is_empty_body, media_type, read_body};
 use serde::de::IgnoredAny;
 
 use super::shared::{API_KEY, API_SECRET, not_a_uuid, user_id, uuid};
@@ -43,20 +44,8 @@ const PARAMETER_HEADERS: [&str; 8] =
     [RP_NAME, RP_ID, RP_ORIGIN, USER_NAME, USER_DISPLAY_NAME, USER_UUID, RESIDENT_KEY, USER_VERIFICATION];
 const OTHER_HEADERS: [&str; 4] = [API_KEY, API_SECRET, "x-mfa-RPIcon", "x-mfa-UserIcon"];
 
-/// The members that a `POST` may have beside the headers, because they require nothing. The demo page of
-/// serverless-mfa-api-go sends the first three.
-const REDUNDANT_MEMBERS: [&str; 10] = [
-    "relyingParty",
-    "user",
-    "attestation",
-    "rpId",
-    "rpOrigin",
-    "rpDisplayName",
-    "username",
-    "userDisplayName",
-    "userUuid",
-    "clientIp",
-];
+/// The members that a `POST` may have beside the headers. The demo page of serverless-mfa-api-go sends them.
+const REDUNDANT_MEMBERS: [&str; 3] = ["relyingParty", "user", "attestation"];
 
 /// An extractor for the request that begins a passkey registration. The second field is the user's UUID, if given.
 pub struct BeginRegistration(pub CeremonyParams, pub Option<SubjectId>);
@@ -121,11 +110,11 @@ impl<S: Send + Sync> FromRequest<S> for FinishRegistration {
     async fn from_request(request: Request, state: &S) -> ApiResult<Self> {
         if let Some(CeremonyParams { rp, selection, .. }) = header_params(request.headers())? {
             let user = user_id(&required(request.headers(), USER_UUID)?)?;
-            let JsonOrText(credential) = JsonOrText::from_request(check_browser_body(request).await?, state).await?;
+            let BrowserJson(credential) = BrowserJson::from_request(check_browser_body(request).await?, state).await?;
             return Ok(Self { rp, user, selection, credential });
         }
 
-        let Json(body) = Json::<ClientRegistrationResponse>::from_request(request, state).await?;
+        let BrowserJson(body) = BrowserJson::<ClientRegistrationResponse>::from_request(request, state).await?;
         Ok(Self {
             rp: body_relying_party(&body.rp_id, &body.rp_origin)?,
             user: uuid("userUuid", &body.user_uuid.0)?,
@@ -150,11 +139,11 @@ impl<S: Send + Sync> FromRequest<S> for FinishLogin {
         if let Some(CeremonyParams { rp, selection, .. }) = header_params(request.headers())? {
             let user = user_id(&required(request.headers(), USER_UUID)?)?;
             let kind = LoginKind::Named { user, challenge: None };
-            let JsonOrText(credential) = JsonOrText::from_request(check_browser_body(request).await?, state).await?;
+            let BrowserJson(credential) = BrowserJson::from_request(check_browser_body(request).await?, state).await?;
             return Ok(Self { rp, kind, user_verification: selection.user_verification, credential });
         }
 
-        let Json(body) = Json::<ClientLoginResponse>::from_request(request, state).await?;
+        let BrowserJson(body) = BrowserJson::<ClientLoginResponse>::from_request(request, state).await?;
         let challenge = body.challenge.map(|Bytes(challenge)| challenge);
         let kind = match (named_user(body.user_uuid.as_deref(), body.discoverable)?, challenge) {
             (Some(user), challenge) => LoginKind::Named { user, challenge },
@@ -192,7 +181,7 @@ fn named_user(user_uuid: Option<&str>, discoverable: Option<bool>) -> ApiResult<
 }
 
 fn missing_member(name: &str) -> Problem {
-    Problem::new(problem_kind::MALFORMED, format!("The member {name} is missing."))
+    Problem::about("member", name, "is missing")
 }
 
 /// Checks the body of a `POST` whose parameters are in headers.
@@ -201,21 +190,26 @@ async fn check_redundant_body(request: Request) -> ApiResult<()> {
 }
 
 /// Checks that the service has not added a member such as `requireUserVerification` to the browser's response.
-async fn check_browser_body(request: Request) -> ApiResult<Request> {
+async fn check_browser_body(mut request: Request) -> ApiResult<Request> {
+    // `fetch` sends a string as `text/plain`. Accepting that allows no CSRF, because the credentials are in headers.
+    if media_type::is(request.headers(), media_type::TEXT) {
+        request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static(media_type::JSON));
+    }
     refuse_members(request, |name| name.to_ascii_lowercase().contains("verif")).await
 }
 
-/// Fails if the body is a JSON object that has a refused member. Otherwise returns the request unchanged.
+/// Returns the request unchanged if its body is empty, or is a JSON object without a refused member.
 async fn refuse_members(request: Request, is_refused: fn(&str) -> bool) -> ApiResult<Request> {
     let (parts, body) = request.into_parts();
-    let body = body::Bytes::from_request(Request::from_parts(parts.clone(), body), &()).await;
-    let body = body.map_err(|error| Problem::from_status(error.status()))?;
+    let body = read_body(Request::new(body)).await?;
 
-    #[expect(clippy::zero_sized_map_values, reason = "a set would expect a JSON array")]
-    let members: BTreeMap<String, IgnoredAny> = serde_json::from_slice(&body).unwrap_or_default();
-    if let Some(name) = members.keys().find(|name| is_refused(name)) {
-        let detail = format!("The member {name} has no effect, because the parameters are in x-mfa- headers.");
-        return Err(Problem::new(problem_kind::MALFORMED, detail));
+    if !is_empty_body(&body) {
+        #[expect(clippy::zero_sized_map_values, reason = "a set would expect a JSON array")]
+        let members: BTreeMap<String, IgnoredAny> =
+            serde_json::from_slice(&body).map_err(|_| Problem::not_an_object())?;
+        if let Some(name) = members.keys().find(|name| is_refused(name)) {
+            return Err(Problem::about("member", name, "has no effect, because the parameters are in x-mfa- headers"));
+        }
     }
     Ok(Request::from_parts(parts, body.into()))
 }
@@ -224,7 +218,7 @@ async fn refuse_members(request: Request, is_refused: fn(&str) -> bool) -> ApiRe
 fn header_params(headers: &HeaderMap) -> ApiResult<Option<CeremonyParams>> {
     let is_known = |name: &str| PARAMETER_HEADERS.iter().chain(&OTHER_HEADERS).any(|it| it.eq_ignore_ascii_case(name));
     if let Some(name) = headers.keys().find(|name| name.as_str().starts_with("x-mfa-") && !is_known(name.as_str())) {
-        return Err(Problem::new(problem_kind::BAD_SETTING, format!("The header {name} is unknown.")));
+        return Err(Problem::about("header", name.as_str(), "is unknown").with_kind(problem_kind::BAD_SETTING));
     }
     if !PARAMETER_HEADERS.into_iter().any(|name| headers.contains_key(name)) {
         return Ok(None);
@@ -325,7 +319,7 @@ struct RpId(String);
 /// the RP ID, and `localhost` and its subdomains may use `http`. Browsers allow no passkeys on an IP address, and
 /// Postern refuses a response that was made in a cross-origin frame.
 ///
-/// For an iOS app, send `https://` followed by the RP ID. For an Android app, send `android:apk-key-hash:` followed by
+/// For an iOS app, send the RP ID with the scheme `https`. For an Android app, send `android:apk-key-hash:` followed by
 /// the SHA-256 hash of its signing certificate, in unpadded base64url. For a browser extension, send
 /// `chrome-extension://ID` or `moz-extension://ID`.
 #[derive(Deserialize, ToSchema)]
@@ -340,7 +334,7 @@ struct UserUuid(String);
 /// A request to begin a passkey registration. Each name must have 1 to 255 characters, without control characters or
 /// bidirectional overrides.
 #[derive(Deserialize, ToSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[serde(rename_all = "camelCase")]
 pub struct ClientRegistrationParams {
     rp_id: RpId,
     rp_origin: RpOrigin,
@@ -382,7 +376,7 @@ pub struct ClientRegistrationParams {
 
 /// A request to begin a passkey sign-in.
 #[derive(Deserialize, ToSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[serde(rename_all = "camelCase")]
 pub struct ClientLoginParams {
     rp_id: RpId,
     rp_origin: RpOrigin,
@@ -407,17 +401,17 @@ pub struct ClientLoginParams {
     user_verification: Option<String>,
     // A service may send the same fields in every call.
     #[serde(rename = "rpDisplayName", alias = "rp_display_name")]
-    #[schema(ignore, value_type = Object)]
-    _rp_display_name: Option<IgnoredAny>,
+    #[schema(ignore)]
+    _rp_display_name: Option<String>,
     #[serde(rename = "username")]
-    #[schema(ignore, value_type = Object)]
-    _username: Option<IgnoredAny>,
+    #[schema(ignore)]
+    _username: Option<String>,
     #[serde(rename = "userDisplayName", alias = "user_display_name")]
-    #[schema(ignore, value_type = Object)]
-    _user_display_name: Option<IgnoredAny>,
+    #[schema(ignore)]
+    _user_display_name: Option<String>,
     #[serde(rename = "residentKey", alias = "resident_key")]
-    #[schema(ignore, value_type = Object)]
-    _resident_key: Option<IgnoredAny>,
+    #[schema(ignore)]
+    _resident_key: Option<String>,
 }
 
 /// A request to finish a passkey registration. Contains the result of `navigator.credentials.create()`.

@@ -1,10 +1,8 @@
 //! Extractor that accepts a JSON or URL-encoded form body, and validates both equally strictly.
 
-use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
-use axum::response::IntoResponse as _;
 use http::StatusCode;
-use postern_web::api::{Json, Problem, media_type, problem_kind};
+use postern_web::api::{Json, Problem, deserialize, media_type, problem_kind, read_body};
 use serde::de::DeserializeOwned;
 
 pub struct JsonOrForm<T>(pub T);
@@ -14,9 +12,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
         if media_type::is(request.headers(), media_type::FORM) {
-            let body = Bytes::from_request(request, state).await;
-            let body = body.map_err(|rejection| Problem::from_status(rejection.into_response().status()))?;
-            return parse_form(&body).map(Self);
+            return parse_form(&read_body(request).await?).map(Self);
         }
         match Json::from_request(request, state).await {
             Ok(Json(value)) => Ok(Self(value)),
@@ -31,7 +27,9 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
 
 fn parse_form<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
     percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Problem::invalid_utf8())?;
-    serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(body)).map_err(|error| {
+    let (value, unknown) = deserialize(serde_html_form::Deserializer::from_bytes(body));
+    unknown.map_or(Ok(()), Err)?;
+    value.map_err(|error| {
         // Take only the field's name from the serde error, because the rest of its message may quote a secret value.
         let path = error.path().to_string();
         let message = error.inner().to_string();
@@ -39,10 +37,9 @@ fn parse_form<T: DeserializeOwned>(body: &[u8]) -> Result<T, Problem> {
         let (member, reason) = match message.trim_end_matches('`').split_once(" field `") {
             Some(("missing", member)) => (member, "missing"),
             Some(("duplicate", member)) => (member, "repeated"),
-            Some(("unknown", _)) => (path.as_str(), "unknown"),
             _ => (path.as_str(), if occurrences > 1 { "repeated" } else { "of the wrong type" }),
         };
-        Problem::new(problem_kind::MALFORMED, format!("The member {member} is {reason}."))
+        Problem::about("member", member, &format!("is {reason}"))
     })
 }
 
@@ -64,7 +61,7 @@ mod tests {
     /// A field is invalid if it is missing, is repeated, or has the wrong type.
     #[test]
     fn form_parser_rejects_invalid_fields() {
-        let parsed: TestForm = parse_form(b"name=a+b%2B%C3%A4&list=1&number=7&list=2&other=x").expect("valid form");
+        let parsed: TestForm = parse_form(b"name=a+b%2B%C3%A4&list=1&number=7&list=2").expect("valid form");
 
         let list = vec!["1".to_owned(), "2".to_owned()];
         assert_eq!(parsed, TestForm { name: "a b+\u{e4}".to_owned(), number: Some(7), list });
@@ -84,11 +81,6 @@ mod tests {
             assert!(parse_form::<TestForm>(invalid.as_bytes()).is_err(), "{invalid}");
         }
 
-        assert_eq!(
-            parse_form::<TestForm>(b"name=a&other=1&other=2").expect("valid form").name,
-            "a",
-            "unknown fields may be repeated"
-        );
         assert_eq!(parse_form::<TestForm>(b"name").expect("valid form").name, "");
     }
 
@@ -98,6 +90,8 @@ mod tests {
             ("number=7", "The member name is missing."),
             ("name=a&name=b", "The member name is repeated."),
             ("name=a&number=secret", "The member number is of the wrong type."),
+            ("name=a&other=1&other=2", "The member other is unknown."),
+            ("XMHPQ3YK$1$AbsO", "A member with an unusual name is unknown."),
             ("name=%ff", "The body is not UTF-8."),
         ] {
             let problem = parse_form::<TestForm>(form.as_bytes()).expect_err("a problem");

@@ -21,7 +21,6 @@ pub(super) fn routes() -> ApiRouter<Quorum> {
 
 /// A request to start a quorum session, including the requester's own share.
 #[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
 struct AskTogether {
     /// Your own share, unencrypted, exactly as you received it. A share has the form `PREFIX$INDEX$DATA`.
     #[schema(value_type = String, format = "quorum-share", example = "XMHPQ3YK$1$AbsO-G8KpWdRTTSICU6ISagDBQH4uGMyQHoWI7NFSBaqtvJHI98e0qjYBBd9cZ0kc6009sEiv6fK6F09fB8iSLsTS30eeix5jgEtWBz5VDIHCRLC4Q5Rnmwb43Mc5QQ")]

@@ -24,7 +24,6 @@ pub(super) fn routes() -> ApiRouter<Quorum> {
     "threshold": 3,
     "purpose": "Domain registrar",
 }))]
-#[serde(deny_unknown_fields)]
 struct DealShares {
     /// The TOTP secret, either as an `otpauth://totp/` URI or as 10 to 128 bytes in base32 (RFC 4648 §6, spaces
     /// allowed). For a secret in base32, Postern assumes SHA1, 6 digits and a period of 30 seconds.

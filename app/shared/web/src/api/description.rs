@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use axum::Router;
 use utoipa::openapi::info::{InfoBuilder, LicenseBuilder};
 use utoipa::openapi::request_body::RequestBody;
-use utoipa::openapi::schema::{Object, Schema};
+use utoipa::openapi::schema::{AdditionalProperties, Array, ArrayItems, Object, Schema};
 use utoipa::openapi::security::{ApiKey, ApiKeyValue, SecurityScheme};
-use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder, RefOr, Required, ServerBuilder, tag::TagBuilder};
+use utoipa::openapi::{
+    ComponentsBuilder, Content, OpenApi, OpenApiBuilder, RefOr, Required, ServerBuilder, tag::TagBuilder,
+};
 
 use super::components;
 use super::problem::Body;
@@ -20,10 +22,14 @@ type Schemas = BTreeMap<String, RefOr<Schema>>;
 
 const LICENCE: &str = env!("CARGO_PKG_LICENSE");
 
+/// The schemas of what [`BrowserJson`](super::prelude::BrowserJson) reads.
+const OPEN_SCHEMAS: [&str; 4] =
+    ["RegistrationResponseJSON", "AuthenticationResponseJSON", "RegisterResponse", "SignResponse"];
+
 const INTRODUCTION: &str = "\
-Requests and responses are JSON in UTF-8. An optional member can be `null`. Where a misspelt member could switch off a \
-safeguard, an unknown member gets status 400, and elsewhere it is ignored. Times are in UTC (RFC 3339), durations in \
-whole seconds. Request bodies can have up to 64 KiB, unless a route says otherwise.
+Requests and responses are JSON in UTF-8. An optional member can be `null`. An unknown member or query parameter gets \
+status 400, unless a route or schema says that it is ignored. Times are in UTC (RFC 3339), durations in whole seconds. \
+Request bodies can have up to 64 KiB, unless a route says otherwise.
 
 Errors are problem documents (`application/problem+json`, RFC 9457). `type` identifies the error and never changes. \
 `detail` describes what happened. `message` has the same text for older clients. Each route lists the errors that it can \
@@ -135,6 +141,11 @@ impl Description {
             if let Some(RefOr::T(body)) = &mut operation.request_body {
                 body.required =
                     Some(if may_be_empty(body, &shared.schemas) { Required::False } else { Required::True });
+                for content in body.content.values_mut() {
+                    if let RefOr::T(Content { schema: Some(schema), .. }) = content {
+                        close(schema, &mut shared.schemas);
+                    }
+                }
             }
             components::extract(operation, shared);
         }
@@ -156,6 +167,26 @@ fn header_scheme(name: &str, description: &str) -> SecurityScheme {
 fn may_be_empty(body: &RequestBody, schemas: &Schemas) -> bool {
     let is_optional = |schema| resolve(schema, schemas).is_some_and(|object| object.required.is_empty());
     body.content.values().all(|content| matches!(content, RefOr::T(content) if is_optional(content.schema.as_ref())))
+}
+
+/// Forbids unknown members in every object of a request body's schema, as [`super::Json`] does.
+fn close(schema: &mut RefOr<Schema>, schemas: &mut Schemas) {
+    match schema {
+        RefOr::Ref(reference) => {
+            let name = reference.ref_location.rsplit('/').next().filter(|name| !OPEN_SCHEMAS.contains(name));
+            if let Some((name, mut named)) = name.and_then(|name| schemas.remove_entry(name)) {
+                close(&mut named, schemas);
+                schemas.insert(name, named);
+            }
+        }
+        RefOr::T(Schema::Object(object)) if !object.properties.is_empty() => {
+            object.additional_properties = Some(Box::new(AdditionalProperties::FreeForm(false)));
+            object.properties.values_mut().for_each(|member| close(member, schemas));
+        }
+        RefOr::T(Schema::Array(Array { items: ArrayItems::RefOrSchema(item), .. })) => close(item, schemas),
+        RefOr::T(Schema::OneOf(choice)) => choice.items.iter_mut().for_each(|variant| close(variant, schemas)),
+        RefOr::T(_) => {}
+    }
 }
 
 /// Resolves `$ref`s to an object schema.

@@ -5,60 +5,84 @@ use std::fmt;
 use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
 use axum::response::{IntoResponse, Response};
-use http::{HeaderValue, StatusCode, header};
+use http::StatusCode;
 use serde::de::{DeserializeOwned, Error, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
+use super::media_type;
 use super::problem::Problem;
-use super::{media_type, problem_kind};
 
 /// JSON body extractor. An empty body is treated as `{}`.
+///
+/// A member that `T` does not read is refused by its name, at any depth. `#[serde(flatten)]` and untagged enums hide
+/// their members from this check, so `T` must not use them.
 pub struct Json<T>(pub T);
 
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
-        let is_json = media_type::is(request.headers(), media_type::JSON);
-        let body = Bytes::from_request(request, state).await.map_err(|error| Problem::from_status(error.status()))?;
-        if !is_json && !body.is_empty() {
-            return Err(Problem::from_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
-        }
-
-        // Check the whole body for UTF-8 (RFC 8259 §8.1) here, because serde_json does not check members that it
-        // ignores.
-        let body = if body.is_empty() { "{}" } else { str::from_utf8(&body).map_err(|_| Problem::invalid_utf8())? };
-        // Reject arrays, because serde would accept an array as a struct with positional fields.
-        if body.trim_ascii_start().starts_with('[') {
-            return Err(Problem::new(problem_kind::MALFORMED, "The body is not a JSON object."));
-        }
-
-        let mut parser = serde_json::Deserializer::from_str(body);
-        let value = serde_path_to_error::deserialize(&mut parser).map_err(|error| Problem::malformed(&error))?;
-        parser.end().map_err(|error| Problem::invalid_json(&error))?;
-        Ok(Self(value))
+    async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
+        parse_json(&json_body(request).await?, true).map(Self)
     }
+}
+
+/// Like [`Json`], but ignores unknown members. Use it only for a browser's WebAuthn or U2F response, to which browsers
+/// and libraries add members. A type that wraps such a response needs `#[serde(deny_unknown_fields)]`.
+pub struct BrowserJson<T>(pub T);
+
+impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for BrowserJson<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
+        parse_json(&json_body(request).await?, false).map(Self)
+    }
+}
+
+/// Returns the body of a request.
+pub async fn read_body(request: Request) -> Result<Bytes, Problem> {
+    Bytes::from_request(request, &()).await.map_err(|error| Problem::from_status(error.status()))
+}
+
+async fn json_body(request: Request) -> Result<Bytes, Problem> {
+    let is_json = media_type::is(request.headers(), media_type::JSON);
+    let body = read_body(request).await?;
+    if is_json || body.is_empty() { Ok(body) } else { Err(Problem::from_status(StatusCode::UNSUPPORTED_MEDIA_TYPE)) }
+}
+
+pub(super) fn parse_json<T: DeserializeOwned>(body: &[u8], is_strict: bool) -> Result<T, Problem> {
+    // Check the whole body for UTF-8 (RFC 8259 §8.1) here, because serde_json does not check members that it ignores.
+    let body = if body.is_empty() { "{}" } else { str::from_utf8(body).map_err(|_| Problem::invalid_utf8())? };
+    // Reject arrays, because serde would accept an array as a struct with positional fields.
+    if body.trim_ascii_start().starts_with('[') {
+        return Err(Problem::not_an_object());
+    }
+
+    let mut parser = serde_json::Deserializer::from_str(body);
+    let (value, unknown) = deserialize(&mut parser);
+    if let Some(problem) = unknown.filter(|_| is_strict) {
+        return Err(problem);
+    }
+    let value = value.map_err(|error| Problem::malformed(&error))?;
+    parser.end().map_err(|error| Problem::invalid_json(&error))?;
+    Ok(value)
+}
+
+/// Deserializes a `T`, and also returns the problem for the first member that `T` has not read.
+pub fn deserialize<'de, T: Deserialize<'de>, D: Deserializer<'de>>(
+    input: D,
+) -> (Result<T, serde_path_to_error::Error<D::Error>>, Option<Problem>) {
+    let mut unknown = None;
+    let mut note = |path: serde_ignored::Path<'_>| {
+        // The path has a `?` for each `Option` on the way.
+        unknown.get_or_insert_with(|| Problem::about("member", &path.to_string().replace("?.", ""), "is unknown"));
+    };
+    let value = serde_path_to_error::deserialize(serde_ignored::Deserializer::new(input, &mut note));
+    (value, unknown)
 }
 
 impl<T: Serialize> IntoResponse for Json<T> {
     fn into_response(self) -> Response {
         axum::Json(self.0).into_response()
-    }
-}
-
-/// Like [`Json`], but also accepts `text/plain`, which is what `fetch` sends for a string by default. Use it only on
-/// routes that authenticate with custom headers, because other sites can send `text/plain` requests with the user's
-/// cookies (CSRF).
-pub struct JsonOrText<T>(pub T);
-
-impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrText<T> {
-    type Rejection = Problem;
-
-    async fn from_request(mut request: Request, state: &S) -> Result<Self, Problem> {
-        if media_type::is(request.headers(), media_type::TEXT) {
-            request.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(media_type::JSON));
-        }
-        Json::from_request(request, state).await.map(|Json(body)| Self(body))
     }
 }
 
@@ -119,6 +143,31 @@ pub fn required_integer<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer
 #[cfg(test)]
 mod tests {
     use serde::Deserialize;
+
+    #[derive(Deserialize)]
+    struct Tokens {
+        #[serde(rename = "tokens")]
+        _tokens: Option<Vec<Digits>>,
+    }
+
+    #[test]
+    fn unknown_member_is_named_unless_its_name_is_long_or_could_be_a_secret() {
+        let hidden = "A member with an unusual name is unknown.";
+        let long = format!(r#"{{"{}":1}}"#, "a".repeat(65));
+        for (body, detail) in [
+            (r#"{"token":null}"#, "The member token is unknown."),
+            (r#"{"TTL":1,"tokens":7}"#, "The member TTL is unknown."),
+            (r#"{"tokens":[{},{"digit":8}]}"#, "The member tokens.1.digit is unknown."),
+            (r#"{"482913":""}"#, hidden),
+            (r#"{"JBSWY3DPEHPK3PXP":""}"#, hidden),
+            (r#"{"a\nb":""}"#, hidden),
+            (r#"{"":""}"#, hidden),
+            (&long, hidden),
+        ] {
+            let problem = super::parse_json::<Tokens>(body.as_bytes(), true).err().expect(body);
+            assert_eq!(problem.detail, detail);
+        }
+    }
 
     #[derive(Deserialize)]
     struct Digits {

@@ -14,19 +14,21 @@ mod router;
 pub mod schemas;
 mod session;
 mod tag;
+mod undeclared;
 
 pub use description::Description;
-pub use input::Json;
+pub use input::{Json, deserialize, read_body};
 pub use internal_error::{InternalErrorKind, InternalErrorReport, REFERENCE, next_reference};
 pub use problem::{Problem, ToProblem, set_retry_after};
 pub use router::ApiRouter;
 pub use tag::{Tag, TagGroup};
+pub use undeclared::is_empty_body;
 
 pub use crate::{problem_kinds, refusal_sets};
 
 /// Common imports for API handlers.
 pub mod prelude {
-    pub use super::input::{JsonOrText, optional_integer, required_integer};
+    pub use super::input::{BrowserJson, optional_integer, required_integer};
     pub use axum::extract::{Extension, Path, State};
     pub use axum::response::{IntoResponse, Response};
     pub use http::StatusCode;

@@ -15,6 +15,9 @@ use super::internal_error::{InternalErrorKind, InternalErrorReport};
 use super::problem_kind::{self as kind, Kind};
 use super::schemas::FactorKind;
 
+/// The length up to which a problem repeats the name of a member or parameter.
+const MAX_NAME_BYTES: usize = 64;
+
 /// An error response of the JSON API (RFC 9457 §3).
 #[derive(Debug)]
 pub struct Problem {
@@ -43,7 +46,7 @@ pub struct Body<'a> {
     /// The HTTP status.
     #[schema(minimum = 400, maximum = 599, example = 404)]
     status: u16,
-    /// What went wrong with this request. The text never repeats data from the request.
+    /// What went wrong with this request. The text never repeats a value from the request.
     #[schema(example = "The factor does not exist or belongs to someone else.")]
     detail: &'a str,
     /// The same text as `detail`, for older clients.
@@ -210,29 +213,42 @@ impl Problem {
             return Self::invalid_json(error);
         }
 
-        let line = error.line();
-        let column = error.column();
         let path = path_error.path().to_string();
         // serde's message may quote secret values, so extract only the field name.
         let message = error.to_string();
 
-        let member_after =
-            |start: &str| message.strip_prefix(start).and_then(|rest| rest.split('`').next()).map(str::to_owned);
-        let detail = if let Some(member) = member_after("missing field `") {
-            format!("The member {member} is missing")
-        } else if let Some(member) = member_after("duplicate field `") {
-            format!("The member {member} is repeated")
-        } else if let Some(member) = member_after("unknown field `") {
-            format!("The member {member} is unknown")
-        } else if path == "." {
-            "The body is of the wrong type".to_owned()
-        } else {
-            format!("The member {path} is of the wrong type")
+        let (member, fault) = match message.split_once(" field `").map(|(kind, rest)| (kind, rest.split('`').next())) {
+            Some(("missing", Some(member))) => (member, "is missing"),
+            Some(("duplicate", Some(member))) => (member, "is repeated"),
+            Some(("unknown", Some(member))) => (member, "is unknown"),
+            _ => (path.as_str(), "is of the wrong type"),
         };
 
-        // URL-encoded bodies have no line or column.
-        let at = if line > 0 { format!(" (line {line}, column {column})") } else { String::new() };
-        Self::new(kind::MALFORMED, format!("{detail}{at}."))
+        let fault = format!("{fault} (line {}, column {})", error.line(), error.column());
+        if member == "." {
+            return Self::new(kind::MALFORMED, format!("The body {fault}."));
+        }
+        Self::about("member", member, &fault)
+    }
+
+    /// Returns the 400 whose detail reads "The `part` `name` `fault`.", as in "The member ttl is unknown."
+    ///
+    /// The caller may have chosen `name`, so it is left out if it is long, is not plain text, or looks like a code or a
+    /// key that was sent without a name.
+    pub fn about(part: &str, name: &str, fault: &str) -> Self {
+        let is_plain = name.chars().all(|c| c.is_alphanumeric() || "_-.[]".contains(c));
+        let looks_secret = name.contains(char::is_numeric) && !name.contains(char::is_lowercase);
+        let detail = if (1..=MAX_NAME_BYTES).contains(&name.len()) && is_plain && !looks_secret {
+            format!("The {part} {name} {fault}.")
+        } else {
+            format!("A {part} with an unusual name {fault}.")
+        };
+        Self::new(kind::MALFORMED, detail)
+    }
+
+    /// Returns the 400 for a body that must be a JSON object, and is something else.
+    pub fn not_an_object() -> Self {
+        Self::new(kind::MALFORMED, "The body is not a JSON object.")
     }
 
     /// Returns the problem for a member or header with an unacceptable value. Its detail reads "`name` must be

@@ -52,8 +52,8 @@ macro_rules! problem_kinds {
 
 problem_kinds! {
     MALFORMED: BAD_REQUEST "malformed" "Malformed request"
-        "The request can't be read. The body is not a JSON object, a member is missing, repeated or of the wrong \
-         type, or the path is not valid text.";
+        "The request can't be read. The body is not a JSON object, a member or parameter is unknown, missing, \
+         repeated or of the wrong type, or the path is not valid text.";
     MISSING: BAD_REQUEST "missing" "Missing value" "A required field of the request is empty.";
     NOT_A_CODE: BAD_REQUEST "not-a-code" "Invalid code format"
         "The code must have 6 or 8 digits. White space, dashes and invisible characters are ignored. This request does \

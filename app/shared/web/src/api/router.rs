@@ -13,6 +13,7 @@ use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter};
 
 use super::problem_kind::Kind;
 use super::tag::Tag;
+use super::undeclared;
 
 /// Builds a part of the OpenAPI document.
 pub(super) type Describe = Box<dyn FnOnce() -> OpenApi + Send>;
@@ -97,7 +98,9 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
     #[doc(hidden)]
     pub fn operation<P: utoipa::Path, T: 'static>(self, handler: impl Handler<T, S>) -> Self {
         let add = |routes: MethodRouter<S>, method: HttpMethod| routes.on(method.to_method_filter(), handler.clone());
-        self.route(&P::path(), P::methods().into_iter().fold(MethodRouter::new(), add))
+        let route = P::methods().into_iter().fold(MethodRouter::new(), add);
+        let path = P::path();
+        self.route(&path, undeclared::refuse(route, &path, P::operation))
     }
 
     /// Adds the routes of another router, such as the result of `routes!`.

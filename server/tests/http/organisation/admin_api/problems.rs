@@ -41,7 +41,7 @@ async fn misspelt_end_date_or_unsupported_dry_run_changes_nothing() {
     let problem =
         post("/invitations", json!({ "address": INVITED, "until": "2099-01-01" })).await.problem(400, "malformed");
     assert!(problem["detail"].to_string().contains("The member until is unknown"), "{problem}");
-    post("/invitations?dry_run=true", json!({ "address": INVITED })).await.problem(400, "bad-setting");
+    post("/invitations?dry_run=true", json!({ "address": INVITED })).await.problem(400, "malformed");
     for path in ["/invitations/import", "/hardware-tokens/import"] {
         post(path, json!({ "file": INVITED, "dry_run": true })).await.problem(400, "malformed");
     }
@@ -49,7 +49,12 @@ async fn misspelt_end_date_or_unsupported_dry_run_changes_nothing() {
 
     post("/invitations", json!({ "address": INVITED })).await.expect(200);
     post(&actions, json!({ "action": "delete", "dry_run": true })).await.problem(400, "malformed");
-    post(&format!("{actions}?dry_run=true"), json!({ "action": "delete" })).await.problem(400, "bad-setting");
+    post(&format!("{actions}?dry_run=true"), json!({ "action": "delete" })).await.problem(400, "malformed");
+    for name in ["value", "fingerprint"] {
+        let problem =
+            post(&actions, json!({ "action": "delete", name: "2099-01-01" })).await.problem(400, "bad-setting");
+        assert_eq!(problem["detail"], format!("{name} must be left out if action is delete."));
+    }
     call(&app, &token, &Method::GET, &format!("/accounts/{INVITED}"), &Value::Null).await.expect(200);
 }
 

@@ -6,7 +6,7 @@ use reqwest::header::CONTENT_TYPE;
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::Phone;
-use testkit::app::TestApp;
+use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::openapi::OpenApi;
@@ -17,6 +17,7 @@ use crate::vault::api::oversized_len;
 use crate::web::input::invalid::enrolled_visitor;
 
 const JSON: &str = "application/json";
+const FORM: &str = "application/x-www-form-urlencoded";
 
 /// A test client with a session and API credentials, plus a state snapshot for detecting side effects.
 pub struct Sender {
@@ -88,7 +89,7 @@ impl Sender {
         let request = self.authorize(self.browser.request(method.clone(), path), operation);
         let request = request.header(CONTENT_TYPE, content_type.as_bytes()).body(body.into());
         let response = self.browser.send(self.browser.with_browser_headers(request, "/")).await;
-        self.description.check(method, path, &response);
+        self.description.check(method, path.split_once('?').map_or(path, |(path, _)| path), &response);
         response
     }
 
@@ -189,6 +190,85 @@ fn replace_member(body: &Value, pointer: &str, value: Value) -> String {
     let mut body = body.clone();
     *body.pointer_mut(pointer).unwrap_or_else(|| panic!("{pointer} is nowhere")) = value;
     body.to_string()
+}
+
+/// The routes that ignore their query and body. Proxies pass on those of the request that they ask about, and monitors
+/// add a parameter to get past caches.
+const TOLERANT_ROUTES: [&str; 4] = ["/api/v1/forward-auth", "/api/v1/auth-request", "/healthz", "/readyz"];
+
+/// The schemas whose objects ignore unknown members, because browsers add members to their WebAuthn and U2F responses.
+const TOLERANT_SCHEMAS: [&str; 4] =
+    ["RegistrationResponseJSON", "AuthenticationResponseJSON", "RegisterResponse", "SignResponse"];
+
+/// Returns a body for each object in a schema, and whether the body is to be refused. That object has only the member
+/// `surplus`, and the rest of the body only leads to it.
+fn bodies_with_surplus(description: &OpenApi, schema: &Value, is_strict: bool) -> Vec<(Value, bool)> {
+    let name = schema["$ref"].as_str().and_then(|reference| reference.rsplit('/').next()).unwrap_or_default();
+    let is_strict = is_strict && !TOLERANT_SCHEMAS.contains(&name);
+    let schema = description.schema(schema);
+    let below = |schema| bodies_with_surplus(description, schema, is_strict).into_iter();
+
+    let mut bodies: Vec<_> = schema["oneOf"].as_array().into_iter().flatten().flat_map(below).collect();
+    if let Some(item) = schema.get("items") {
+        bodies.extend(below(item).map(|(body, is_refused)| (json!([body]), is_refused)));
+    }
+    if let Some(members) = schema["properties"].as_object() {
+        assert_eq!(schema["additionalProperties"] == false, is_strict, "{schema}");
+        bodies.push((json!({ "surplus": 1 }), is_strict));
+        for (name, member) in members {
+            bodies.extend(below(member).map(|(body, is_refused)| (json!({ name: body }), is_refused)));
+        }
+    }
+    bodies
+}
+
+/// Asserts that a response is the 400 that names `fault` if the request is to be refused, and does not name it otherwise.
+#[track_caller]
+fn assert_named(response: &TestResponse, fault: &str, is_refused: bool, method: &Method) {
+    assert_eq!(response.body.contains(fault), is_refused, "{fault}: {method} {response:?}");
+    if is_refused {
+        response.problem(400, "malformed");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn unknown_member_or_parameter_is_refused_by_name_on_every_route() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut sender = Sender::new(&app).await;
+    let description = sender.description.clone();
+    let mut nested = 0;
+
+    for (method, template, operation) in description.operations() {
+        let path = with_unknown_ids(template);
+        let is_strict = !TOLERANT_ROUTES.contains(&template);
+        let content = &operation["requestBody"]["content"];
+
+        let parameters = operation["parameters"].as_array().into_iter().flatten().filter(|it| it["in"] == "query");
+        let repeated = parameters.map(name).map(|name| (format!("{name}=1&{name}=2"), format!("{name} is repeated")));
+        for (query, fault) in repeated.chain([("surplus=1".to_owned(), "surplus is unknown".to_owned())]) {
+            let response = sender.send(&method, &format!("{path}?{query}"), operation, JSON, "").await;
+            assert_named(&response, &format!("The parameter {fault}"), is_strict, &method);
+        }
+
+        let mut bodies = bodies_with_surplus(&description, &content[JSON]["schema"], true);
+        if content.is_null() {
+            bodies.push((json!({ "surplus": 1 }), is_strict));
+        }
+        assert!(!bodies.is_empty(), "{method} {template}");
+        for (body, is_refused) in bodies {
+            let response = sender.send(&method, &path, operation, JSON, body.to_string()).await;
+            assert_named(&response, "surplus is unknown", is_refused, &method);
+            nested += usize::from(is_refused && body.get("surplus").is_none());
+        }
+
+        if content.get(FORM).is_some() {
+            let response = sender.send(&method, &path, operation, FORM, "surplus=1").await;
+            assert_named(&response, "surplus is unknown", true, &method);
+        }
+    }
+
+    assert!(nested >= 9, "{nested}");
+    sender.assert_unchanged().await;
 }
 
 on_each_store! {

@@ -7,7 +7,7 @@ use postern_identity::Passed;
 use postern_web::api::prelude::*;
 
 use super::service::HotpService;
-use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, is_correct, reject_secret};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, is_correct};
 
 const TAG: Tag = Tag {
     name: "Hardware token",
@@ -48,8 +48,6 @@ struct BeginHotp {
         example = "ada@example.org"
     )]
     account: Option<String>,
-    #[schema(ignore)]
-    secret: Option<serde::de::IgnoredAny>,
 }
 
 /// A pending HOTP enrolment and its initial counter value.
@@ -86,8 +84,7 @@ async fn begin(
     ActiveSession { context, control, .. }: ActiveSession,
     Json(request): Json<BeginHotp>,
 ) -> ApiResult<impl IntoResponse> {
-    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account, secret } = request;
-    reject_secret(secret)?;
+    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account } = request;
     let setting = Setting::validate(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
     let enrolment = service.begin_in_browser(&context, &control, setting, account.as_deref(), None).await?;
 

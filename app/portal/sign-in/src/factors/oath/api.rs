@@ -5,18 +5,6 @@ use postern_core::factor::otpauth::Provisioning;
 use postern_core::model::{Code, Refusal};
 use postern_identity::Passed;
 use postern_web::api::prelude::*;
-use serde::de::IgnoredAny;
-
-/// Rejects an enrolment request that contains a `secret`. If the field were ignored like other unknown fields, the
-/// client would wrongly assume that its own secret was enrolled.
-///
-/// # Errors
-/// Returns a "malformed request" problem if `secret` is present.
-pub fn reject_secret(secret: Option<IgnoredAny>) -> ApiResult<()> {
-    let detail =
-        "The member \"secret\" is not supported: the server generates the secret. Send the request without it.";
-    secret.map_or(Ok(()), |_| Err(Problem::new(problem_kind::MALFORMED, detail)))
-}
 
 /// A one-time code.
 #[derive(Deserialize, ToSchema)]

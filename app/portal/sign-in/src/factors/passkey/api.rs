@@ -96,7 +96,7 @@ struct KeySummary {
 async fn finish_registration(
     State(keys): State<PasskeyService>,
     ActiveSession { context, .. }: ActiveSession,
-    Json(response): Json<RegistrationResponse>,
+    BrowserJson(response): BrowserJson<RegistrationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     let KeyAdded { id, name } = keys.finish_registration(&context, &response, None).await?;
     Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
@@ -152,7 +152,7 @@ pub struct Verified {
 async fn finish_authentication(
     State(keys): State<PasskeyService>,
     EvenIfRemembered(ActiveSession { context, .. }): EvenIfRemembered,
-    Json(response): Json<AuthenticationResponse>,
+    BrowserJson(response): BrowserJson<AuthenticationResponse>,
 ) -> ApiResult<impl IntoResponse> {
     let passed = keys.finish_authentication(&context, &response).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))

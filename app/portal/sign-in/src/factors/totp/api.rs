@@ -4,7 +4,7 @@ use postern_core::factor::totp::Setting;
 use postern_web::api::prelude::*;
 
 use super::service::TotpService;
-use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, is_correct, reject_secret};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, is_correct};
 
 const TAG: Tag = Tag {
     name: "Authenticator app",
@@ -45,8 +45,6 @@ struct BeginTotp {
         example = "Spare phone"
     )]
     name: Option<String>,
-    #[schema(ignore)]
-    secret: Option<serde::de::IgnoredAny>,
 }
 
 /// Set up an authenticator app
@@ -72,7 +70,6 @@ async fn begin(
     ActiveSession { context, control, .. }: ActiveSession,
     Json(request): Json<BeginTotp>,
 ) -> ApiResult<impl IntoResponse> {
-    reject_secret(request.secret)?;
     let setting = Setting::validate(request.algorithm.as_deref(), request.digits, request.interval)?;
     let enrolment = service
         .begin_in_browser(&context, &control, setting, request.account.as_deref(), request.name.as_deref())
