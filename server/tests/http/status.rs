@@ -107,7 +107,8 @@ on_each_store! {
         let app = app_with_admin(backend).await;
         let mut attacker = Operator::new(&app).with_password("battery staple");
         for (method, path) in ROUTES {
-            assert_unauthorized(&attacker.call(method, path, &json!({ "level": "off" })).await);
+            let body = if method == Method::PUT { json!({ "level": "off" }) } else { Value::Null };
+            assert_unauthorized(&attacker.call(method, path, &body).await);
         }
         assert_unauthorized(&attacker.get("/server").await);
         let throttled = attacker.get("/server").await;
