@@ -33,3 +33,9 @@ pub fn block_until(mut condition: impl FnMut() -> bool) {
         std::thread::sleep(POLL_INTERVAL);
     }
 }
+
+/// Starts the timeout of a wait that has several steps. The function returns the time that is left.
+pub fn countdown() -> impl Fn() -> Duration {
+    let deadline = Instant::now() + TIMEOUT;
+    move || deadline.saturating_duration_since(Instant::now())
+}

@@ -15,6 +15,7 @@ pub use postern_testing::redis::send_signal;
 use tempfile::TempDir;
 
 use crate::redis::free_port;
+use crate::wait;
 
 /// A fixed master key for tests.
 pub const MASTER_KEY: &str = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
@@ -246,13 +247,14 @@ impl Process {
         line.trim().trim_end_matches(" kB").parse().expect("a number")
     }
 
-    /// Waits for the next line that contains `text`.
+    /// Waits for the next line that contains `text`. Panics if the process exits first, or on timeout.
     pub fn wait_for_line(&mut self, text: &str) -> String {
         let Running { lines, captured_lines, .. } = self.running.as_mut().expect("the program runs");
+        let time_left = wait::countdown();
         loop {
             let line = lines
-                .recv()
-                .unwrap_or_else(|_| panic!("the process exited before printing {text}: {captured_lines:#?}"));
+                .recv_timeout(time_left())
+                .unwrap_or_else(|error| panic!("the process has not printed {text} ({error}): {captured_lines:#?}"));
             captured_lines.push(line.clone());
             if line.contains(text) {
                 return line;

@@ -26,6 +26,7 @@ use testkit::wait::{block_until, until};
 use crate::cli::backup::restore;
 use crate::cli::backup_directory::{back_up, with_directory};
 use crate::cli::backup_histories::with_older_store;
+use crate::store::rollback::HotpUser;
 
 const DAY_SECS: u64 = 86_400;
 
@@ -222,8 +223,8 @@ async fn redis_is_wiped(check: Check) {
 async fn redis_restarts_from_older_files(check: Check) {
     let mut postern = start_healthy(Postern::redis().with_account().await, check).await;
     assert_eq!(redis(&mut postern).cli(&["save"]), "OK");
-    succeed(&postern, &format!("accounts disable {ADA}"));
-    postern.process.wait_for_line("account.disabled");
+    // The portal knows its own changes at once, but a command's only after its next poll.
+    HotpUser::enrol(&postern.process).await;
 
     redis(&mut postern).stop();
     redis(&mut postern).start_again();

@@ -15,7 +15,7 @@ mod redis_states;
 mod redis_tls;
 mod replication;
 mod reservations;
-mod rollback;
+pub mod rollback;
 mod self_test;
 mod session_fixture;
 mod sessions;
