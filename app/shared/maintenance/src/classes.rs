@@ -4,6 +4,8 @@ use postern_core::engine::EMAIL_CODE_PREFIX;
 use postern_core::port::{Class, Key};
 use postern_identity::accounts::tables::{GRANT_INDEX, USER};
 
+use super::master_keys;
+
 /// The kinds of identity data that hold accounts, their credentials and applications. `client` is an MFA API key.
 const IDENTITY_KINDS: [&str; 9] = [
     USER,
@@ -19,7 +21,7 @@ const IDENTITY_KINDS: [&str; 9] = [
 
 /// Returns the class of a change to the record at `key`.
 pub fn class_of(key: &Key, is_deleted: bool) -> Option<Class> {
-    let kind = key.name().split_once('/').map_or(key.name(), |(kind, _)| kind);
+    let kind = master_keys::kind(key.name());
     match (key.is_identity_data(), kind) {
         (true, _) if IDENTITY_KINDS.contains(&kind) => Some(Class::Access),
         // The credentials of the MFA API's users.

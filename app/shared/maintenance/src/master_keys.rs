@@ -43,7 +43,7 @@ const RAW_KINDS: [&str; 13] = [
     "record",
 ];
 
-fn kind(name: &str) -> &str {
+pub(super) fn kind(name: &str) -> &str {
     name.split(['/', ':']).next().unwrap_or(name)
 }
 
