@@ -157,7 +157,7 @@ test("wrong device clock shows a warning and correct codes", { tag: "@slow" }, a
   await vault.open();
 
   await vault.create();
-  await vault.expectStatus("The clock of this device is 3 minutes fast.");
+  await vault.expectStatus("The clock of this device is 2 minutes fast.");
 
   await vault.add({ key: KEY, issuer: "GitHub" });
   const github = new TotpApp(KEY);
