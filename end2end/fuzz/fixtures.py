@@ -135,12 +135,13 @@ def totp():
     return Fixture(cookies, body={"otp": pyotp.TOTP(call("POST", "/totp", {}, cookies=cookies)["secret"]).now()})
 
 
-@fixture("POST /hotp/verify", "POST /hotp/resync", "DELETE /hotp")
-def hotp():
+@fixture("POST /hotp/verify", "DELETE /hotp")
+@fixture("POST /hotp/resync", resyncs=True)
+def hotp(resyncs: bool = False):
     cookies = new_session()
     codes = pyotp.HOTP(call("POST", "/hotp", {"initial_count": 0}, cookies=cookies)["secret"])
     call("POST", "/hotp/verify", {"otp": codes.at(0)}, cookies=cookies)
-    return Fixture(cookies, body={"otp": codes.at(1), "next_otp": codes.at(2)})
+    return Fixture(cookies, body={"otp": codes.at(1)} | ({"next_otp": codes.at(2)} if resyncs else {}))
 
 
 @fixture("PUT /security-keys/registration")
@@ -309,13 +310,14 @@ def quorum_session(complete):
 
 
 @fixture("GET /quorum/drills/{id}", "POST /quorum/drills/{id}/restart", "POST /quorum/drills/{id}/answers")
-@fixture("DELETE /quorum/drills/{id}")
-def quorum_drill():
+@fixture("DELETE /quorum/drills/{id}", names_key=False)
+def quorum_drill(names_key: bool = True):
     keys = [Ed25519PrivateKey.generate() for _ in range(2)]
     custodians = [base64url(key.public_key().public_bytes_raw()) for key in keys]
     drill = call("POST", "/quorum/drills", {"prefix": "XMHPQ3YK", "threshold": 2, "custodians": custodians})
     signature = keys[0].sign(f"postern quorum drill v1 {drill['id']} {drill['challenge']}".encode())
-    return Fixture(path={"id": drill["id"]}, body={"public_key": custodians[0], "signature": base64url(signature)})
+    body = {"signature": base64url(signature)} | ({"public_key": custodians[0]} if names_key else {})
+    return Fixture(path={"id": drill["id"]}, body=body)
 
 
 @fixture("GET /forward-auth")
@@ -379,7 +381,8 @@ def admin_token() -> dict[str, str]:
 @fixture("POST /admin/accounts/{account}/actions")
 def account():
     new_session(signed_in=True)
-    return Fixture(path={"account": next(reversed(inboxes))}, body={"action": "unblock", "value": None, "fingerprint": None})
+    body = {"action": "unblock", "value": None, "fingerprint": None}
+    return Fixture(path={"account": next(reversed(inboxes))}, body=body)
 
 
 @fixture("DELETE /admin/reserved-addresses/{address}")

@@ -127,7 +127,8 @@ on_each_store! {
         }
 
         let path = format!("/quorum/drills/{}", drill["id"].as_str().expect("an id"));
-        assert_eq!(client.api(Method::DELETE, &path, signed(&drill, &shares[0])).await.status, 204);
+        let proof = json!({ "signature": signed(&drill, &shares[0])["signature"] });
+        assert_eq!(client.api(Method::DELETE, &path, proof).await.status, 204);
         app.advance(60);
 
         create_drill(&mut client, &shares).await.expect(200);
