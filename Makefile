@@ -27,6 +27,9 @@ SLOW := ::slow::
 INTEROP := ::interop_tier::
 # The second run, on Redis, of HTTP tests that do not depend on the store.
 REDIS_COPIES := ::redis_copy::
+# The longest slow tests, which try every failure or every server in turn. CI has no time for them.
+LONG_HTTP := store_calls::slow::
+LONG_SYSTEM := crash:: flood:: redis_servers:: active_directory::
 NOT_SLOW := --format terse --skip $(SLOW) --skip $(REDIS_COPIES)
 # nextest stops a system test that hangs.
 SYSTEM_RUNNER = $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
@@ -87,28 +90,29 @@ store-suite:
 
 test-all: setup-test-slow test lint test-slow ## Runs test, lint and test-slow, as CI does
 
-test-slow: setup-test-slow book small-build build ## Tests HTTP, commands, proxies, failovers, crashes and other clients; needs micromamba
+test-slow: setup-test-slow book small-build build ## Tests HTTP, commands, proxies, failovers and other clients; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
-	$(call step,Rust tests of the other crates,$(CARGO_TEST) $(FAST_CRATES:%=--exclude %) --tests -- --format terse --skip $(REDIS_COPIES))
+	$(call step,Rust tests of the other crates,$(CARGO_TEST) $(FAST_CRATES:%=--exclude %) --tests -- --format terse --skip $(REDIS_COPIES) --skip $(LONG_HTTP))
 	$(call step,slow use cases,$(TEST_FAST_CRATES) -- --format terse $(SLOW))
 	$(call step,slow browser modules,cd end2end; npm run --silent modules:slow)
 	$(call step,system tests and API fuzzing$(if $(SKIPPED), except tests that need root or /dev/net/tun: $(SKIPPED)),\
 	$(DEBUG_BINARY) nice end2end/fuzz/run --seed 1 --max-examples 8 >'$(FUZZ_LOG)' 2>&1 & fuzzer=$$!; \
-	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip $(INTEROP); wait $$fuzzer)
+	trap 'wait; cat "$(FUZZ_LOG)"' EXIT; $(SYSTEM_TESTS) --skip $(INTEROP) $(LONG_SYSTEM:%=--skip %); wait $$fuzzer)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
-	$(call step,browser tests of the small build,cd end2end; POSTERN_BIN='$(SMALL_BINARY)' npm run --silent test:small)
 
 # The installation starts afresh, because Cargo would reuse the crates of another commit with the same version.
-test-extended: setup-test-slow build ## Repeats tests on Redis and with a random seed, and checks accessibility and the rustdoc; needs micromamba
+test-extended: setup-test-slow small-build build ## Runs the longest tests, repeats others on Redis and with a random seed, and checks the rustdoc; needs micromamba
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,documentation tests,$(CARGO_TEST) --doc)
-	$(call step,HTTP tests on Redis,$(CARGO_TEST) --tests -- $(REDIS_COPIES))
+	$(call step,long HTTP tests and HTTP tests on Redis,$(CARGO_TEST) --tests -- $(LONG_HTTP) $(REDIS_COPIES))
+	$(call step,long system tests,$(SYSTEM_TESTS) $(LONG_SYSTEM))
 	$(call step,state machine with a random seed,export PROPTEST_RNG_SEED=$$RANDOM$$RANDOM; echo "PROPTEST_RNG_SEED=$$PROPTEST_RNG_SEED"; \
 	$(TEST_FAST_CRATES) -- state_machine$(SLOW))
 	$(call step,install from git with other compiler flags,cd /; rm -rf '$(TARGET)/from-git'; RUSTFLAGS=-Ctarget-cpu=native \
 	cargo install --locked --debug --git 'file://$(CURDIR)' --target-dir '$(TARGET)/from-git' --root '$(TARGET)/from-git'; \
 	cd '$(CURDIR)/end2end'; POSTERN_BIN='$(TARGET)/from-git/bin/postern' npx playwright test walkthrough/ --project redis)
-	$(call step,accessibility sweep,cd end2end; $(DEBUG_BINARY) npm run --silent test:sweep)
+	$(call step,long browser tests and accessibility sweep,cd end2end; $(DEBUG_BINARY) npm run --silent test:extended)
+	$(call step,browser tests of the small build,cd end2end; POSTERN_BIN='$(SMALL_BINARY)' npm run --silent test:small)
 
 setup-%:
 	$(call step,set-up for $*,.ci/setup $*)

@@ -1,5 +1,5 @@
 // The portal's tests of the fast tier, for the build without the Cargo feature `organisation`. POSTERN_BIN must name
-// that build, as it does in `make test-slow`.
+// that build, as it does in `make test-extended`.
 import { defineConfig } from "@playwright/test";
 import type { Options } from "./fixtures/test.ts";
 import base from "./playwright.config.ts";

@@ -56,7 +56,7 @@ jobs:
   extended:
     runs-on: ubuntu-24.04
     container: rust:1.100-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 90
     env:
       RUSTUP_TOOLCHAIN: 1.100.1
     steps:
