@@ -21,7 +21,7 @@ const ENTRANCES: [&str; 4] =
     ["/sign-in", "/api/v1/session", "/api/v1/auth-request", "/.well-known/openid-configuration"];
 
 /// A visitor with an HOTP token.
-pub(super) struct HotpUser {
+pub struct HotpUser {
     browser: Browser,
     code: String,
 }
@@ -360,6 +360,14 @@ mod slow {
         succeed(&postern, &["accounts", "disable", ADA]);
         assert_eq!(postern.json(&["list"])[0]["status"], "disabled");
         succeed(&postern, &["accounts", "set-end-date", ADA, "2099-01-01"]);
+
+        let commits = || redis.cli(&["hget", "postern:{identity}:journal", "count"]);
+        let before = commits();
+        succeed(&postern, &["accounts", "end-sessions", ADA]);
+        succeed(&postern, &["accounts", "disable", ADA]);
+        succeed(&postern, &["accounts", "set-end-date", ADA, "2099-01-01"]);
+        assert_eq!(commits(), before, "a revocation that changes nothing writes nothing");
+
         let (status, output) = postern.run(&["accounts", "enable", ADA], &[], &[]);
         assert!(status == 1 && output.contains("maxmemory"), "{output}");
     }

@@ -33,6 +33,9 @@ impl AccountService {
         self.admin
             .transact(async |tx| {
                 let mut edit = self.admin.changes().edit_for_disabling(tx, id).await?;
+                if account_mut(&mut edit.user)?.disabled_at.is_some() {
+                    return tx.rollback_with(());
+                }
                 self.require_successor(tx, &edit).await?;
                 assurance::disable(&mut edit.user, tx.now);
                 self.admin.key_owners.suspend_keys(tx, id, &edit.user, Suspension::Disabled).await?;
@@ -92,6 +95,9 @@ impl AccountService {
                 let mut edit = self.admin.changes().edit(tx, id).await?;
                 let change = EndDateChange { old: edit.user.ends_at(), new: ends_at };
                 change.check_in_future(now)?;
+                if change.old == change.new {
+                    return tx.rollback_with(LifecycleState::of(&edit.user));
+                }
                 if change.is_extension() {
                     self.check_may_extend(&edit).await?;
                 } else if ends_at.is_some() {

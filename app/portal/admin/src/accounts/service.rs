@@ -16,7 +16,7 @@ use postern_core::rules::limits;
 use postern_identity::Device;
 use postern_identity::accounts::records::RecoveryTicket;
 use postern_identity::accounts::{
-    UserEdit, address_of, checked_display_name, has_address, load_issuer, set_address, tables,
+    FoundAccount, UserEdit, address_of, checked_display_name, has_address, load_issuer, set_address, tables,
 };
 use postern_identity::admission::is_valid_invitation;
 use postern_identity::audit::{Action, AuditEvent};
@@ -381,7 +381,11 @@ impl AccountService {
     ///
     /// Fails if the account is not found, or the admin may not change it.
     pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
-        let id = self.admin.targets().find_for(AccountAction::EndSessions, account).await?.id;
+        let FoundAccount { id, user, .. } = self.admin.targets().find_for(AccountAction::EndSessions, account).await?;
+        // Any other account may have a sign-in under way, which its record does not show.
+        if user.is_disabled() {
+            return Ok(());
+        }
         self.admin
             .changes()
             .update_account(id, |edit| {

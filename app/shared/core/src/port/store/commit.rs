@@ -133,7 +133,8 @@ pub struct Commit {
     pub jobs: Vec<NewJob>,
     /// Whether the commit waits for the disk.
     pub durability: Durability,
-    /// Whether even a full Redis takes the commit. This is for revocations, which nobody can repeat at will.
+    /// Whether even a full Redis takes the commit. This is for revocations. Each needs something to take away, so
+    /// only an administrator, who can change a setting back and forth, can repeat one at will.
     pub may_exceed_memory: bool,
     /// The caller's own [reservation](super::Store::reserve), if it holds one. The commit does not wait for this
     /// reservation to end.
