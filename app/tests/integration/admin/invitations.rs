@@ -64,7 +64,10 @@ async fn only_a_written_list_of_groups_replaces_those_of_an_earlier_invitation()
     app.advance(HOUR * 24);
     let option = Invitee { groups: body("legal").groups, ..Invitee::new(body("").address, Language::English) };
     invitations.invite(option).await.done();
-    invitations.invite_all(fields("ops").parse_list(Language::English, &TimeZone::UTC).done().invitees()).await.done();
+    invitations
+        .invite_all(fields("ops").parse_list(Language::English, &TimeZone::UTC, app.now()).done().invitees())
+        .await
+        .done();
     assert_eq!(groups().await, ["finance", "legal", "ops", "staff"], "the command and the form");
 
     app.advance(HOUR * 24);
@@ -197,7 +200,7 @@ async fn invited(app: &TestApp) -> Vec<String> {
 
 fn parse_list(fields: Value) -> Result<InviteeList, AdminError> {
     let fields: InviteeFields = serde_json::from_value(fields).expect("fields");
-    fields.parse_list(Language::English, &TimeZone::UTC)
+    fields.parse_list(Language::English, &TimeZone::UTC, "2027-01-01T00:00:00Z".parse().expect("a time"))
 }
 
 #[tokio::test]
@@ -292,7 +295,7 @@ async fn directory_export_invites_active_people_and_lists_what_it_leaves_out() {
             "The invited people are in these groups: staff (1)",
             "New groups, which were created: staff",
             &format!("Ignored columns: {ignored}"),
-            "bruno@example.org: Skipped, because the list marks the person as inactive or on leave.",
+            "bruno@example.org: Skipped, because the list shows that the person is inactive, on leave or has left.",
         ];
         assert_eq!(summary.lines().collect::<Vec<_>>(), expected);
     }

@@ -25,6 +25,8 @@ use clap::Subcommand;
 use postern_admin::InviteeList;
 use postern_config::Config;
 use postern_core::model::{Language, TimeZone};
+use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 
 pub use self::backup::backup;
 pub(super) use self::client::Connection;
@@ -148,7 +150,7 @@ pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json
 
     // A file that cannot be read is left to the portal, which refuses it.
     if let Request::Accounts(AccountsCommand::Invite(InviteArgs { file: Some(file), .. })) = &request
-        && let Ok(list) = InviteeList::read(file.expose(), &[], Language::English, &TimeZone::UTC)
+        && let Ok(list) = InviteeList::read(file.expose(), &[], Language::English, &TimeZone::UTC, SystemClock.now())
         && !list.ignored_columns.is_empty()
     {
         eprintln!("postern: ignoring these columns: {}", text::sanitize(&list.ignored_columns.join(", ")));

@@ -101,7 +101,7 @@ fn read_form(admin: &Management, form: &Invite) -> UiResult<InviteeList> {
         language: Some(form.language.text().to_owned()),
         note: Some(form.note.text().to_owned()),
     };
-    let mut list = fields.parse_list(i18n::current(), admin.time_zone())?;
+    let mut list = fields.parse_list(i18n::current(), admin.time_zone(), site().now())?;
     for (position, (address, user_name)) in confirmed_names(&form.named_addresses, &form.user_names).enumerate() {
         if let Some((_, invitee)) = list.rows.iter_mut().find(|(_, invitee)| invitee.address.to_punycode() == address) {
             let invalid = |refusal| UiError::from(refusal).about(format!("user_names[{position}]"));

@@ -34,6 +34,9 @@ pub const LANGUAGE: Field = &["language"];
 /// Active Directory's end date, which is the moment at which access ends rather than its last day.
 pub const EXPIRATION: &str = "accountexpirationdate";
 
+/// How many names at the start of [`END_DATE`] are Postern's own. The others are those of exports.
+pub const OWN_END_DATES: usize = 3;
+
 pub const END_DATE: Field = &[
     "enddate",
     "until",
@@ -47,17 +50,42 @@ pub const END_DATE: Field = &[
     EXPIRATION,
 ];
 
-const STATUS: Field =
-    &["status", "statut", "accountenabled", "enabled", "active", "aktiv", "actif", "accountstatus", "employeestatus"];
+const STATUS: Field = &[
+    "status",
+    "statut",
+    "accountenabled",
+    "enabled",
+    "active",
+    "aktiv",
+    "actif",
+    "accountstatus",
+    "employeestatus",
+    "employmentstatus",
+    "isactive",
+];
 
 const SUSPENDED: Field = &["suspended", "disabled", "accountdisabled", "blockcredential"];
 
 /// Parts of the other names that a column of end dates may have.
-const END_WORDS: [&str; 9] =
-    ["terminat", "expir", "lastday", "lastworking", "leavedate", "exitdate", "validuntil", "austritt", "befrist"];
+const END_WORDS: [&str; 14] = [
+    "terminat",
+    "expir",
+    "lastday",
+    "lastworking",
+    "leavedate",
+    "exitdate",
+    "validuntil",
+    "enddat",
+    "leaving",
+    "accessend",
+    "austritt",
+    "befrist",
+    "lefton",
+    "datedefin",
+];
 
 /// Parts of the other names that a column like [`SUSPENDED`] may have.
-const SUSPENDED_WORDS: [&str; 6] = ["suspend", "disabled", "deactivat", "inactive", "block", "gesperrt"];
+const SUSPENDED_WORDS: [&str; 7] = ["suspend", "disabled", "deactivat", "inactive", "block", "archived", "gesperrt"];
 
 const YES: [&str; 7] = ["true", "yes", "1", "wahr", "ja", "vrai", "oui"];
 const NO: [&str; 7] = ["false", "no", "0", "falsch", "nein", "faux", "non"];
@@ -110,22 +138,38 @@ pub fn fields(address: Field) -> Vec<Field> {
     [address, NAME, FIRST_NAME, LAST_NAME, USER_NAME, GROUPS, LANGUAGE].into_iter().chain(limits).collect()
 }
 
-/// Checks that a column may be ignored, because nothing in its name suggests that it limits access. Beside a column that
-/// is obeyed, a name such as `Termination reason` is harmless.
+/// Checks that a column may be ignored, because nothing suggests that it limits access. Beside a column that is obeyed,
+/// a similar name is harmless unless its values are limits too: `Termination reason` has neither dates nor a "yes".
 pub fn check_harmless(table: &Table, column: &str) -> Result<(), String> {
     let key = column_key(column);
+    let cells = table.cells(column);
     let has = |names: Field| names.chunks(1).any(|field| table.has(field));
+    let has_word = |words: &[&str]| cells.iter().any(|cell| words.contains(&word(cell).as_str()));
+    let has_date = || cells.iter().any(|cell| cell.contains(char::is_numeric));
     let suggests = |words: &[&str]| words.iter().any(|word| key.contains(word)) && !key.contains("password");
-    let name = if resembles(column, &[END_DATE]) || (suggests(&END_WORDS) && !has(END_DATE)) {
+    // Active Directory exports its end date a second time, as a number.
+    if cells.is_empty() || (key == "accountexpires" && table.has(&[EXPIRATION])) {
+        return Ok(());
+    }
+
+    let name = if resembles(column, &[END_DATE])
+        || (suggests(&END_WORDS) && (!has(END_DATE) || has_date() || has_word(&YES)))
+    {
         "end_date"
-    } else if resembles(column, &[SUSPENDED]) || (suggests(&SUSPENDED_WORDS) && !has(STATUS) && !has(SUSPENDED)) {
+    } else if resembles(column, &[SUSPENDED])
+        || (suggests(&SUSPENDED_WORDS) && (!(has(STATUS) || has(SUSPENDED)) || has_word(&YES)))
+    {
         "suspended"
-    } else if resembles(column, &[STATUS]) {
+    } else if resembles(column, &[STATUS]) || (suggests(&["stat"]) && has_word(&INACTIVE)) {
         "status"
     } else {
         return Ok(());
     };
     Err(t!("import-misspelt-column", column = column, name = name))
+}
+
+fn word(cell: &str) -> String {
+    cell.to_lowercase().replace(' ', "")
 }
 
 /// Returns whether all of a row's [`STATUS`] and [`SUSPENDED`] columns mark the person as active. An unknown value is
@@ -134,7 +178,7 @@ pub fn is_active(row: &Row<'_>) -> Result<bool, String> {
     let mut is_active = true;
     for (names, active, inactive) in [(STATUS, [&YES[..], &ACTIVE], NO), (SUSPENDED, [&NO, &[]], YES)] {
         for value in names.chunks(1).filter_map(|field| row.get(field)) {
-            let word = value.to_lowercase().replace(' ', "");
+            let word = word(value);
             if inactive.contains(&word.as_str()) || INACTIVE.contains(&word.as_str()) {
                 is_active = false;
             } else if !active.concat().contains(&word.as_str()) {

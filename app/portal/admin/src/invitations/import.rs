@@ -186,7 +186,7 @@ impl InvitationService {
     ) -> Result<ImportPlan> {
         self.admin.require(SupportAccounts)?;
         let InviteeList { mut rows, skipped, ignored_columns } =
-            InviteeList::read(csv, groups, language, &self.admin.backend.settings.time_zone)
+            InviteeList::read(csv, groups, language, &self.admin.backend.settings.time_zone, self.admin.now())
                 .map_err(AdminRefusal::invalid_file)?;
         let gives_grants = rows.iter().any(|(_, invitee)| invitee.needs_administrator());
         if gives_grants && groups.is_empty() && !self.admin.has(ManageAccounts) {

@@ -93,14 +93,14 @@ impl InviteeFields {
     ///
     /// Also fails with `InvalidFile` if the list is unreadable or too long, or if a name or user name is given for a
     /// list of several people.
-    pub fn parse_list(&self, default_language: Language, zone: &TimeZone) -> Result<InviteeList> {
+    pub fn parse_list(&self, default_language: Language, zone: &TimeZone, now: Timestamp) -> Result<InviteeList> {
         let refuse = |reason| Err(AdminRefusal::invalid_file(vec![FileProblem::new("", reason)]).into());
         if self.address.trim().is_empty() {
             return Err(AdminRefusal::Invalid(Field::Address).into());
         }
 
         let mut list =
-            InviteeList::read(&self.address, &[], default_language, zone).map_err(AdminRefusal::invalid_file)?;
+            InviteeList::read(&self.address, &[], default_language, zone, now).map_err(AdminRefusal::invalid_file)?;
         if list.rows.len() > MAX_PASTED_PEOPLE || self.address.len() > MAX_PASTED_BYTES {
             return refuse(t!("address-list-too-long", count = MAX_PASTED_PEOPLE));
         }
@@ -171,6 +171,7 @@ impl InviteeList {
         groups: &[GroupName],
         language: Language,
         zone: &TimeZone,
+        now: Timestamp,
     ) -> Result<Self, Vec<FileProblem>> {
         check_size(text)?;
         let whole_list = |reason| vec![FileProblem::new("", reason)];
@@ -203,7 +204,13 @@ impl InviteeList {
         let people = table.convert(|row| match row.get(address).filter(|address| !address.contains("#EXT#")) {
             None if is_from_directory => Ok(Person::WithoutMailbox),
             None => Err(t!("import-no-address")),
-            Some(address) if !columns::is_active(row)? => Ok(Person::Inactive { address: address.to_owned() }),
+            // An export also lists the people who have left. In our own column, a past date is probably a typing mistake.
+            Some(address)
+                if !columns::is_active(row)?
+                    || now.has_reached(read_end(row, &dates[columns::OWN_END_DATES..], zone)?) =>
+            {
+                Ok(Person::Inactive { address: address.to_owned() })
+            }
             Some(address) => {
                 let invitee = read_invitee(row, address, groups, language, zone)?;
                 Ok(Person::Active(Invitee { replaces_groups, ends_at: read_end(row, &dates, zone)?, ..invitee }))
@@ -288,7 +295,7 @@ mod tests {
     use super::*;
 
     fn read(text: &str) -> Result<InviteeList, Vec<FileProblem>> {
-        InviteeList::read(text, &[], Language::English, &TimeZone::UTC)
+        InviteeList::read(text, &[], Language::English, &TimeZone::UTC, "2027-01-01T00:00:00Z".parse().expect("a time"))
     }
 
     #[test]
@@ -379,12 +386,33 @@ mod tests {
              True,True,bruno@example.org\nFalse,True,eve_example.net#EXT#@example.onmicrosoft.com",
             "Work Email,Status\nada@example.org,Onboarding\nbruno@example.org,Leave",
             "email,status,ends_at\nada@example.org,invited,\nbruno@example.org,disabled,",
+            "email,Termination Date\nada@example.org,\nbruno@example.org,2026-03-31",
+            "Email,Employment status\nada@example.org,Active\nbruno@example.org,Terminated",
             "E-Mail-Adresse;Status\nada@example.org;Aktiv\nbruno@example.org;Inaktiv",
             "email,accountEnabled,Status\nada@example.org,True,Active\nbruno@example.org,True,Terminated",
         ] {
             let list = read(text).expect(text);
             assert!(matches!(&list.rows[..], [(_, ada)] if ada.address.to_string() == "ada@example.org"), "{list:?}");
             assert_eq!(list.skipped[0], FileProblem::new("bruno@example.org", t!("import-skipped-inactive")));
+        }
+    }
+
+    #[test]
+    fn unknown_column_is_refused_if_its_values_limit_access() {
+        for (columns, values, is_harmless) in [
+            ("end_date,Access expires", ",2030-03-31", false),
+            ("end_date,Terminated", ",True", false),
+            ("status,Blocked", "Active,True", false),
+            ("Worker state", "Terminated", false),
+            ("Leaving date", "31.03.2030", false),
+            ("Contract End Date (planned)", "2030-03-31", false),
+            ("status,Blocked", "Active,False", true),
+            ("State", "Texas", true),
+            ("employeeLeaveDateTime", "", true),
+            ("AccountExpirationDate,accountExpires", ",9223372036854775807", true),
+        ] {
+            let list = read(&format!("email,{columns}\nada@example.org,{values}"));
+            assert_eq!(list.is_ok(), is_harmless, "{columns}: {list:?}");
         }
     }
 

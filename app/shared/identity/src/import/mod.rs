@@ -225,6 +225,13 @@ impl Table {
         self.rows.iter().filter_map(move |row| Row { columns: &self.columns, cells: &row.cells }.get(field))
     }
 
+    /// Returns the non-empty cells of the columns that the header calls `name`.
+    pub fn cells(&self, name: &str) -> Vec<&str> {
+        let columns = self.header.iter().enumerate().filter(|(_, column)| *column == name);
+        let cells = columns.flat_map(|(index, _)| self.rows.iter().filter_map(move |row| row.cells.get(index)));
+        cells.map(AsRef::<str>::as_ref).filter(|cell| !cell.is_empty()).collect()
+    }
+
     /// Returns the names of the columns that match no field. A column without a name is listed by its number, unless
     /// all its cells are empty.
     pub fn ignored_columns(&self) -> Vec<String> {
