@@ -237,7 +237,8 @@ impl Problem {
     /// key that was sent without a name.
     pub fn about(part: &str, name: &str, fault: &str) -> Self {
         let is_plain = name.chars().all(|c| c.is_alphanumeric() || "_-.[]".contains(c));
-        let looks_secret = name.contains(char::is_numeric) && !name.contains(char::is_lowercase);
+        let looks_secret = name.contains(char::is_numeric)
+            && (!name.contains(char::is_lowercase) || name.split('.').any(|part| part.len() >= 32));
         let detail = if (1..=MAX_NAME_BYTES).contains(&name.len()) && is_plain && !looks_secret {
             format!("The {part} {name} {fault}.")
         } else {

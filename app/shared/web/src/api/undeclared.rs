@@ -16,8 +16,8 @@ use super::problem::Problem;
 use crate::protocols::{AUTH_REQUEST, FORWARD_AUTH};
 
 /// The routes that ignore both. Proxies pass on the query and the body of the request that they ask about, and monitors
-/// add a parameter to get past caches.
-const EXEMPT_PATHS: [&str; 4] = [FORWARD_AUTH, AUTH_REQUEST, "/healthz", "/readyz"];
+/// add a parameter to get past caches. `/status` is the health check of the MFA API, without the prefix of that API.
+const EXEMPT_PATHS: [&str; 5] = [FORWARD_AUTH, AUTH_REQUEST, "/healthz", "/readyz", "/status"];
 
 /// What a route declares.
 struct Declared {

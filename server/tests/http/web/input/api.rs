@@ -194,7 +194,8 @@ fn replace_member(body: &Value, pointer: &str, value: Value) -> String {
 
 /// The routes that ignore their query and body. Proxies pass on those of the request that they ask about, and monitors
 /// add a parameter to get past caches.
-const TOLERANT_ROUTES: [&str; 4] = ["/api/v1/forward-auth", "/api/v1/auth-request", "/healthz", "/readyz"];
+const TOLERANT_ROUTES: [&str; 5] =
+    ["/api/v1/forward-auth", "/api/v1/auth-request", "/healthz", "/readyz", "/api/v1/mfa/status"];
 
 /// The schemas whose objects ignore unknown members, because browsers add members to their WebAuthn and U2F responses.
 const TOLERANT_SCHEMAS: [&str; 4] =
