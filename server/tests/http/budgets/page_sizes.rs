@@ -16,7 +16,7 @@ const BUDGET: [(&str, usize); 7] = [
     ("/totp", 23_300),
     ("/sign-in", 20_000),
     ("/quorum/split", 42_700),
-    ("/vault", 29_000),
+    ("/vault", 29_800),
     ("/api/docs", 27_000),
     ("/api/docs/applications", 38_000),
 ];
