@@ -100,3 +100,18 @@ async fn key_that_became_backup_eligible_does_not_suppress_the_alert_about_a_new
     assert!(emails[0].subject.expose().contains("new browser"), "{emails:?}");
     assert!(emails[1].subject.expose().ends_with("can now be synced"), "{emails:?}");
 }
+
+#[tokio::test]
+async fn name_of_another_method_is_refused() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_key(&app).await;
+    ada.enrol_totp().await;
+    let (key, phone) =
+        (ada.factor(&passkey::KIND).await.expect("a key"), ada.factor(&totp::KIND).await.expect("an app"));
+    let rename = async |id, name| app.portal.identity.factor_editor.rename_factor(&ada.context, id, name).await;
+
+    rename(key, "Work key").await.done();
+
+    assert_eq!(rename(phone, " work  key").await.refusal(), Refusal::BadSetting(RequestField::UsedName));
+    assert_eq!(rename(key, "WORK key").await.done(), "WORK key");
+}

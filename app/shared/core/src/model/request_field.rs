@@ -28,6 +28,12 @@ pub enum RequestField {
     Label,
     /// The name of a factor, an app password or an API key.
     Name,
+    /// Such a name, if it is blank.
+    #[strum(serialize = "name")]
+    BlankName,
+    /// The name of a factor, if another of the user's factors has it.
+    #[strum(serialize = "name")]
+    UsedName,
     /// The name of a person.
     DisplayName,
     /// The user name of the first administrator.

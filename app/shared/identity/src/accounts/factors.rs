@@ -5,7 +5,9 @@ use std::sync::Arc;
 use postern_core::assurance::{self, OwnerAction};
 use postern_core::engine::Result;
 use postern_core::factor::{Factor, Factors, email_code};
-use postern_core::model::{EventKind, FactorId, FactorKind, FactorRecord, FactorState, Refusal, SessionContext, User};
+use postern_core::model::{
+    EventKind, FactorId, FactorKind, FactorRecord, FactorState, Refusal, RequestField, SessionContext, User,
+};
 
 use super::activity::{AuthEvent, log};
 use super::editor::AccountEditor;
@@ -85,15 +87,19 @@ impl FactorEditor {
     /// Renames a factor and returns the normalised name.
     ///
     /// # Errors
-    /// Fails if the factor is unknown or not renamable, the name is invalid, or step-up is required.
+    /// Fails if the factor is unknown or not renamable, the name is invalid or in use, or step-up is required.
     pub async fn rename_factor(&self, context: &SessionContext, id: FactorId, name: &str) -> Result<String> {
         let name = checked_name(name)?;
         self.editor
             .update(context, |user, effects| {
                 self.policy.authorize(OwnerAction::Manage, context, user, effects.now)?;
+                let is_used = user.all_factors().any(|it| it.id != id && looks_alike(&it.name, &name));
                 let factor = user.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
                 if !self.is_renamable(&factor.kind) {
                     return Err(Refusal::FixedName.into());
+                }
+                if is_used {
+                    return Err(Refusal::BadSetting(RequestField::UsedName).into());
                 }
 
                 let old_name = std::mem::replace(&mut factor.name, name.clone());
@@ -157,4 +163,9 @@ impl FactorEditor {
         log(context, &kind, AuthEvent::Removed);
         Ok(())
     }
+}
+
+/// Returns whether two names differ only in case, or in spaces that a page does not show.
+fn looks_alike(first: &str, second: &str) -> bool {
+    first.to_lowercase().split_whitespace().eq(second.to_lowercase().split_whitespace())
 }

@@ -20,7 +20,8 @@ const MAX_NOTE_CHARS: usize = 200;
 /// # Errors
 /// [`Refusal::BadSetting`] if the name is invalid.
 pub fn checked_name(name: &str) -> Result<String, Refusal> {
-    checked_text(name, MAX_NAME_CHARS).ok_or(Refusal::BadSetting(RequestField::Name))
+    let field = if name.trim().is_empty() { RequestField::BlankName } else { RequestField::Name };
+    checked_text(name, MAX_NAME_CHARS).ok_or(Refusal::BadSetting(field))
 }
 
 /// Validates and normalises a person's name: up to 64 visible characters on one line. A blank name is `None`.

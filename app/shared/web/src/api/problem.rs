@@ -416,7 +416,8 @@ const fn expected_value(field: RequestField) -> &'static str {
         RequestField::Issuer | RequestField::Label | RequestField::Account => {
             "1 to 128 characters long, without colons or control characters"
         }
-        RequestField::Name => "1 to 40 characters long, without control characters",
+        RequestField::Name | RequestField::BlankName => "1 to 40 characters long, without control characters",
+        RequestField::UsedName => "different from the names of the user's other factors",
         RequestField::DisplayName
         | RequestField::Username
         | RequestField::Note

@@ -119,6 +119,8 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
             AddressError::NonAsciiLocalPart => message!("email-code-not-ascii"),
             AddressError::TooLong => message!("email-code-address-too-long"),
         }),
+        Refusal::BadSetting(RequestField::BlankName) => NoteView::refused(Message::title_only(t!("refusal-no-name"))),
+        Refusal::BadSetting(RequestField::UsedName) => NoteView::refused(message!("refusal-used-name")),
         Refusal::BadSetting(field) => NoteView::refused(wording.bad_setting(*field)),
         Refusal::Wrong { hint, .. } => NoteView::refused(wording.wrong(hint.as_ref())),
         Refusal::Replayed { fresh_at, .. } => NoteView::refused(wording.used(fresh_at.as_ref().map(secs))),

@@ -172,7 +172,7 @@ async fn app_password_is_limited_to_hosts_the_session_can_access() {
 
     let unnamed = AppPasswordRequest { name: " ", ..CALENDAR };
     let refusal = ada.try_create_password(unnamed, &["wiki.example.org"]).await.refusal();
-    assert_eq!(refusal, Refusal::BadSetting(RequestField::Name));
+    assert_eq!(refusal, Refusal::BadSetting(RequestField::BlankName));
 }
 
 #[tokio::test]

@@ -246,7 +246,8 @@ async fn factor_name_must_have_1_to_40_characters_and_no_control_characters() {
 
     for bad in ["", "  ", "a\r\nb", "a\0b", &"x".repeat(41)] {
         let refusal = app.portal.identity.factor_editor.rename_factor(&ada.context, id, bad).await.refusal();
-        assert_eq!(refusal, Refusal::BadSetting(RequestField::Name), "{bad:?}");
+        let field = if bad.trim().is_empty() { RequestField::BlankName } else { RequestField::Name };
+        assert_eq!(refusal, Refusal::BadSetting(field), "{bad:?}");
     }
 }
 
