@@ -26,7 +26,15 @@ pub fn routes(store: StoreKind) -> Router<IdentityServices> {
 struct Row {
     step: Step,
     target: Option<Target>,
-    was_removed: bool,
+    /// Set if the visitor has verified a method of this kind that is gone.
+    gone: Option<Gone>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Gone {
+    Removed,
+    /// A request for a sign-in code has restarted the session, because it was about to end.
+    WithEarlierSession,
 }
 
 /// What the banner at the end of the results page offers, once all attacks have run.
@@ -60,8 +68,10 @@ fn load_rows(attacks: &AttackServices, visitor: &Visitor, state: &SessionState, 
     let mut rows = Vec::new();
     for step in Step::all() {
         let target = Target::from_log(attacks, visitor, state, &step.kind, log);
-        let was_removed = log.has_answer(&step.kind) && state.factor_by_kind(&step.kind).is_none();
-        rows.push(Row { step, target, was_removed });
+        let verified_at = log.verified_at(&step.kind).filter(|_| state.factor_by_kind(&step.kind).is_none());
+        let gone =
+            verified_at.map(|at| if at < state.session.started_at { Gone::WithEarlierSession } else { Gone::Removed });
+        rows.push(Row { step, target, gone });
     }
     rows
 }
@@ -78,9 +88,12 @@ async fn load_page(
 
     let state = visitor.state().await?;
     let flash = visitor.flash(RESULTS).await?;
-    let note = flash.note(state.now, &DefaultWording);
     let log = AttackLog::load(&visitor).await?;
     let rows = load_rows(&attacks, &visitor, &state, &log);
+    let was_restarted = rows.iter().any(|row| row.gone == Some(Gone::WithEarlierSession));
+    let note = flash
+        .note(state.now, &DefaultWording)
+        .or_else(|| was_restarted.then(|| NoteView::info(message!("results-restarted"))));
     let session = SessionCard::load(&attacks.email_codes, store, &visitor, &state, &log).await?;
 
     let can_sign_up = identity.backend.settings.sign_up != SignUp::Closed;
@@ -119,7 +132,8 @@ fn page_view(rows: Vec<Row>, note: Option<NoteView>, mut session: SessionCard, e
     let worked = states().filter(|state| *state == AttackState::Done(AttackOutcome::Worked)).count();
 
     let (title, lede) = if ready > 0 || done == 0 {
-        (t!("results-heading", verified = targets.len(), total = rows.len()), t!("results-intro"))
+        let tried = rows.iter().filter(|row| row.target.is_some() || row.gone.is_some()).count();
+        (t!("results-heading", verified = tried, total = rows.len()), t!("results-intro"))
     } else {
         let has_passkey = targets.iter().any(|target| target.is_passkey());
         let lesson = if has_passkey { t!("results-worked", "passkey") } else { t!("results-worked", "codes") };
@@ -201,12 +215,16 @@ fn column_heading(attack: Attack) -> AnyView {
     view! { <th scope="col">{attack.name()}" "<span class="result-detail">{meaning}</span></th> }.into_any()
 }
 
-fn step_row(Row { step, target, was_removed }: Row, comparison: Option<Comparison>) -> AnyView {
+fn step_row(Row { step, target, gone }: Row, comparison: Option<Comparison>) -> AnyView {
     let (door, cells) = if let Some(target) = target {
         let cells = Attack::ALL.map(|attack| attack_cell(&target, attack, step.page));
         (StepState::Passed, cells.into_any())
     } else {
-        let text = if was_removed { t!("results-removed") } else { t!("factor-not-tried") };
+        let text = match gone {
+            Some(Gone::Removed) => t!("results-removed"),
+            Some(Gone::WithEarlierSession) => t!("results-restarted", "method"),
+            None => t!("factor-not-tried"),
+        };
         let cell = view! { <td colspan="2"><Badge text />" "{step_link(step.page)}</td> };
         (StepState::Closed, cell.into_any())
     };

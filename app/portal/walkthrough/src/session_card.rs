@@ -77,7 +77,7 @@ impl SessionCard {
 fn contents(state: &SessionState, log: &AttackLog, has_address: bool) -> Vec<String> {
     let has_emails = use_context().is_some_and(|DemoEmails(emails)| !emails.is_empty());
     let methods = catalog().iter().filter(|factor| state.factor_by_kind(&factor.kind()).is_some()).count();
-    let has_answers = catalog().iter().any(|factor| log.has_answer(&factor.kind()));
+    let has_answers = catalog().iter().any(|factor| log.verified_at(&factor.kind()).is_some());
 
     let lines = [
         (has_address, t!("results-holds", "address")),

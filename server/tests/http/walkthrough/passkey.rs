@@ -142,3 +142,23 @@ async fn ending_the_session_deletes_the_log_of_simulated_attacks() {
     browser.submit(&page, forms::END, &[]).await;
     assert!(!has_log());
 }
+
+#[tokio::test]
+async fn lesson_of_the_demo_key_outlasts_a_try_with_a_real_passkey() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    press(&mut browser, DEMO_KEY).await;
+    press(&mut browser, REPLAY).await;
+    let before = press(&mut browser, PHISHING).await;
+
+    app.advance(1);
+    let mut key = Authenticator::new(1);
+    let path = add_key(&mut browser, &mut key).await;
+    verify(&mut browser, &mut key).await;
+    browser.api_delete(&path).await.expect(204);
+
+    let after = browser.open(PAGE).await;
+    assert_eq!(outcomes(&after), [ALREADY_USED, WRONG_SITE]);
+    assert_eq!(after.texts(".diagram code"), before.texts(".diagram code"));
+    assert!(after.has_form(DEMO_KEY));
+}

@@ -198,6 +198,22 @@ async fn requesting_a_sign_in_code_late_in_the_session_keeps_the_methods_and_the
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn results_explain_that_a_sign_in_in_the_last_minutes_has_begun_a_new_session() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    enrol(&mut browser, "/totp").await;
+    app.advance(57 * 60);
+
+    let page = browser.open("/sign-in").await;
+    browser.submit(&page, SEND_SIGN_IN_CODE, &[("address", ADDRESS)]).await;
+
+    let page = browser.open(RESULTS).await;
+    page.page(200, "You tried 1 of 4 sign-in methods");
+    assert!(page.text().contains("You are in a new session.") && page.text().contains("Expired"), "{}", page.text());
+    assert!(!page.text().contains("Removed"), "{}", page.text());
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn lesson_stays_while_the_form_for_a_different_address_is_open() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = visitor(&app).await;

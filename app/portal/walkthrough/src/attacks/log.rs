@@ -4,6 +4,7 @@
 use std::collections::HashMap;
 
 use postern_core::engine::{InternalError, KIB, Result, Transaction, none_if_refused};
+use postern_core::factor::passkey;
 use postern_core::metrics;
 use postern_core::model::{FactorId, FactorKind, FactorRecord, Secret, Timestamp};
 use postern_identity::sessions::tables;
@@ -15,6 +16,13 @@ use crate::progress::last_used_factor;
 
 /// The size limit for a stored code or WebAuthn assertion. Allows for the longest credential ID and an RSA signature.
 const MAX_ANSWER_BYTES: usize = 6 * KIB;
+
+/// The demo key has a place of its own in the log, so that its results outlast a try with a real passkey.
+const DEMO_KEY: FactorKind = FactorKind::new("demo-key");
+
+fn slot(factor: &FactorRecord) -> FactorKind {
+    if passkey::is_demo_key(factor) { DEMO_KEY } else { factor.kind.clone() }
+}
 
 /// The state of a visitor's simulated attacks. For each method, holds the results and the code or assertion to replay.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -47,12 +55,13 @@ impl AttackLog {
 
     /// Returns what is stored about `factor`. It inherits nothing from another method of its kind.
     pub fn of(&self, factor: &FactorRecord) -> FactorLog {
-        self.0.get(&factor.kind).filter(|log| log.factor == Some(factor.id)).cloned().unwrap_or_default()
+        self.0.get(&slot(factor)).filter(|log| log.factor == Some(factor.id)).cloned().unwrap_or_default()
     }
 
-    /// Returns whether the visitor has verified a method of this kind, even if they have removed it since.
-    pub fn has_answer(&self, kind: &FactorKind) -> bool {
-        self.0.get(kind).is_some_and(|log| log.latest.is_some())
+    /// Returns when the visitor last verified a method of this kind, even if the method is gone by now.
+    pub fn verified_at(&self, kind: &FactorKind) -> Option<Timestamp> {
+        let logs = self.0.iter().filter(|(slot, _)| *slot == kind || (**slot == DEMO_KEY && *kind == passkey::KIND));
+        logs.filter_map(|(_, log)| Some(log.latest.as_ref()?.accepted_at)).max()
     }
 
     pub fn has_outcomes(&self) -> bool {
@@ -89,7 +98,7 @@ pub async fn update(
             let mut log = tx.get(&key).await?.unwrap_or_default();
             let mut entry = FactorLog { factor: Some(factor.id), ..log.of(factor) };
             change(&mut entry);
-            log.0.insert(factor.kind.clone(), entry);
+            log.0.insert(slot(factor), entry);
             tx.put(&key, &log, Some(session.expires_at))?;
             tx.defer();
             Ok(())

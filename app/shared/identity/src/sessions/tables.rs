@@ -46,6 +46,6 @@ pub fn email_code_failures(lookup: &LookupKey, address: &EmailAddress) -> Key {
 /// The attacks that a visitor has tried in the walkthrough. The walkthrough's crate defines the type `T`. The record is
 /// deleted with the session.
 pub fn attack_log<T>(session: SessionHandle) -> RecordKey<T> {
-    // The size limit leaves room for two passkey assertions of 6 KiB, some codes, and the outcomes of the attacks.
-    RecordKey::new(session, "attack-log", 14 * KIB)
+    // The size limit leaves room for two passkey assertions of 6 KiB, two of the demo key, some codes and the outcomes.
+    RecordKey::new(session, "attack-log", 16 * KIB)
 }

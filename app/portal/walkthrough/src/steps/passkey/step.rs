@@ -62,20 +62,27 @@ impl PasskeyStep {
 
     fn verified(self) -> AnyView {
         let verify = self.has_own_key().then(|| verification_form(t!("webauthn-verify"), Kind::Outlined));
-        let Self { list, note, next, origin, explanation, target, .. } = self;
+        let Self { list, note, next, origin, explanation, target, offers_demo_key, .. } = self;
+        let demo_key = offers_demo_key
+            .then(|| view! { <ButtonForm action=UseDemoKey::PATH label=t!("demo-key", "use") kind=Kind::Outlined /> });
         let diagram = explanation.as_ref().map(Explanation::diagram);
         let findings = explanation.map(Explanation::findings);
 
         // Drop the "verified" banner, because the heading already reports the success.
         let note = note.filter(|_| list.flash.outcome() != Some(Outcome::KeyVerified));
         let open = note.is_some();
-        let summary = if verify.is_some() { t!("passkey-step-verify-or-manage") } else { t!("passkey-step-manage") };
+        let summary = if verify.is_some() || offers_demo_key {
+            t!("passkey-step-verify-or-manage")
+        } else {
+            t!("passkey-step-manage")
+        };
 
         view! {
             <StepHeading title=t!("passkey-step-works") lede=t!("passkey-lesson") next />
             <VerifiedStep diagram target findings summary open>
                 <ScriptNotes note origin registers=true />
                 {verify}
+                {demo_key}
                 {list.render()}
             </VerifiedStep>
         }
