@@ -5,7 +5,7 @@ use reqwest::header::CONTENT_TYPE;
 use serde_json::{Value, json};
 use testkit::Phone;
 use testkit::account::ADA;
-use testkit::app::TestApp;
+use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 use testkit::process::Process;
@@ -285,4 +285,32 @@ async fn trace_log_contains_no_api_key_or_secret() {
             assert!(!contains_secret(line, secret), "{secret} appears in the log: {line}");
         }
     }
+}
+
+#[tokio::test]
+async fn disabling_by_secret_is_confirmed_to_somebody_who_cannot_list_keys() {
+    let mut app = TestApp::open(Backend::Embedded).await;
+    let (key, secret) = activate_new_key(&app, &mut verified_visitor(&app, ADA).await, ADA).await;
+    app.restart_with("POSTERN_FEATURES_MFA_API", "accounts").await;
+
+    let mut stranger = app.browser();
+    let page = stranger.open("/api-keys/disable-by-secret").await;
+    let page = stranger.submit(&page, forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
+
+    page.page(200, "The key was disabled.");
+    assert!(!page.has_form(forms::BY_SECRET));
+}
+
+#[tokio::test]
+async fn disabled_key_is_not_offered_for_disabling_again() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = verified_visitor(&app, ADA).await;
+    let (key, secret) = activate_new_key(&app, &mut owner, ADA).await;
+    let link = owner.open("/api-keys").await.attribute("a[href^='/api-keys/disable?']", "href").expect("a link");
+    visitor(&app).await.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
+
+    let page = owner.open(&link).await;
+
+    assert!(!page.has_form(forms::DISABLE));
+    assert!(page.flash_message().expect("a message").contains("The key was disabled."));
 }

@@ -67,6 +67,10 @@ async fn load_page(visitor: Visitor, State(mfa_api): State<MfaApi>) -> UiResult 
         return Ok(if is_refusal { Reply::flash(flash, Page::API_KEYS) } else { Reply::redirect(Page::API_KEYS) });
     };
 
+    if api_key.disabled_at.is_some() {
+        return Ok(KeyOutcome::Disabled.reply());
+    }
+
     let step = if context.is_signed_in() || mfa_api.check_may_disable(context, &state).is_ok() {
         Step::Confirm
     } else {
@@ -174,6 +178,11 @@ fn Consequences() -> impl IntoView {
 
 async fn load_disable_by_secret_page(visitor: Visitor) -> UiResult {
     let flash = visitor.flash(paths::DISABLE_BY_SECRET).await?;
+    if flash.get() == Some(KeyOutcome::Disabled) {
+        let page = view! { <CardPage><Heading title=t!("api-keys-key-disabled") /></CardPage> };
+        return Ok(Reply::page(t!("api-keys-by-secret-title"), &[], page));
+    }
+
     let now = site().now();
     let note = refusal_note(&flash, CredentialFields::Pair, now);
     let names = [field!(DisableBySecret.key), field!(DisableBySecret.secret)];
@@ -202,5 +211,8 @@ async fn disable_by_secret(key: Text, secret: SecretText) -> UiResult {
     let mfa_api = DisableBySecret::state();
     let actor = session_actor(&*visitor.state().await?);
     mfa_api.disable_by_secret(visitor.context.network, key.required()?, secret.required()?, &actor).await?;
-    Ok(KeyOutcome::Disabled.reply())
+
+    let may_list_keys = visitor.site.features().mfa_api.check(visitor.context.is_signed_in()).is_ok();
+    let page = if may_list_keys { Page::API_KEYS } else { paths::DISABLE_BY_SECRET };
+    Ok(Reply::flash(FlashMessage::custom(&KeyOutcome::Disabled), page))
 }
