@@ -31,6 +31,7 @@ const INVARIANTS: [(&str, Check); 12] = [
 /// work from a stale page.
 const REPEATABLE_FORMS: &[&str] = &[
     "/forms/account/address/another",
+    "/forms/account/delete/export",
     "/forms/account/export",
     "/forms/account/hotp/begin",
     "/forms/account/keep/another",

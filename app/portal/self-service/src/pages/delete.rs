@@ -4,9 +4,9 @@ use postern_core::assurance::OwnerAction;
 use postern_core::rules::Availability;
 use postern_web::ui::prelude::*;
 
+use super::export::{export_action, export_note, export_route};
 use super::flash::redirect_if_factor_missing;
 use super::method::{vault_warning, warning_notes};
-use super::profile::ExportData;
 use crate::AccountPages;
 use crate::paths;
 use crate::service::Accounts;
@@ -14,7 +14,7 @@ use crate::service::Accounts;
 const PAGE: Page = paths::DELETE_ACCOUNT;
 
 pub fn routes() -> Router<AccountPages> {
-    PAGE.router(load_page).merge(form::<Delete>(PAGE).summary(summarize))
+    PAGE.router(load_page).merge(form::<Delete>(PAGE).summary(summarize)).merge(export_route(PAGE))
 }
 
 async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
@@ -24,7 +24,9 @@ async fn load_page(me: SignedIn, State(accounts): State<Accounts>) -> UiResult {
     }
     let address = state.account_address()?.to_string();
     let warnings: Vec<_> = state.enrolled().chain(state.suspended()).filter_map(vault_warning).collect();
-    let page = view! { <DeletePage address is_reserved=state.has_second_factor() warnings /> };
+    let flash = me.flash(PAGE).await?;
+    let note = export_note(PAGE, &flash).or_else(|| flash.note(state.now, &DeleteWording));
+    let page = view! { <DeletePage address is_reserved=state.has_second_factor() warnings note /> };
     Ok(Reply::page(t!("account-delete"), &[], page))
 }
 
@@ -52,7 +54,12 @@ async fn summarize(_: SignedIn, form: Delete) -> UiResult<ActionSummary> {
 /// The page that asks the owner to confirm deleting their account. If `is_reserved` is set, nobody can sign up with the
 /// email address afterwards, unless the owner chooses to release it.
 #[component]
-pub(super) fn DeletePage(address: String, is_reserved: bool, warnings: Vec<Message>) -> impl IntoView {
+pub(super) fn DeletePage(
+    address: String,
+    is_reserved: bool,
+    warnings: Vec<Message>,
+    note: Option<NoteView>,
+) -> impl IntoView {
     let deleted_items = [
         t!("delete-account-deletes-factors"),
         t!("delete-account-deletes-program-access"),
@@ -75,13 +82,15 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, warnings: Vec<Messa
     });
 
     view! {
-        <FormPage title=t!("delete-account-heading") lede=t!("delete-account-intro") wording=&DeleteWording>
+        <CardPage>
+            <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
+            <Note note />
             {warning_notes(warnings)}
             <Card>
                 <h2>{t!("delete-account-deleted-data-title")}</h2>
                 <ul class="points">{deleted_items}</ul>
                 {kept_data()}
-                <ButtonForm repeatable=true action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
+                <ButtonForm repeatable=true action=export_action(PAGE) label=t!("delete-account-export-first") kind=Kind::Outlined />
                 <PostForm action=Delete::PATH class="aside">
                     {release}
                     <TextField
@@ -95,7 +104,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, warnings: Vec<Messa
                 </PostForm>
             </Card>
             <p class="footnote"><a href=Page::PROFILE.path()>{t!("delete-account-back")}</a></p>
-        </FormPage>
+        </CardPage>
     }
 }
 

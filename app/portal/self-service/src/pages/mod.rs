@@ -6,6 +6,7 @@ pub(super) mod change_address;
 pub(super) mod confirm_token;
 pub(super) mod delete;
 pub(super) mod end_sessions;
+mod export;
 pub(super) mod flash;
 pub(super) mod home;
 pub(super) mod invitation;

@@ -4,6 +4,7 @@ use postern_core::assurance::OwnerAction;
 use postern_web::ui::prelude::*;
 
 use super::change_address::SendCode;
+use super::export::{export_action, export_note, export_route};
 use super::flash::{AccountOutcome, flash_note};
 use super::items::embed_date;
 use crate::AccountPages;
@@ -13,11 +14,7 @@ use crate::service::Accounts;
 const PAGE: Page = Page::PROFILE;
 
 pub fn routes() -> Router<AccountPages> {
-    PAGE.router(load_page)
-        .merge(form::<SetName>(PAGE).summary(summarize_set_name))
-        // Register the export form without a summary, which stops it from being resubmitted automatically after a
-        // step-up. The response is a download, so resubmitting it would leave the browser on the step-up page.
-        .merge(form::<ExportData>(PAGE))
+    PAGE.router(load_page).merge(form::<SetName>(PAGE).summary(summarize_set_name)).merge(export_route(PAGE))
 }
 
 /// The view model of the page.
@@ -76,18 +73,11 @@ async fn summarize_set_name(_: SignedIn, form: SetName) -> UiResult<ActionSummar
     Ok(summary.detail(t!("account-your-name"), form.display_name.text()))
 }
 
-#[server(prefix = "/forms", endpoint = "account/export", protocol = HtmlForm<Accounts>)]
-pub async fn export_data() -> UiResult {
-    let me: SignedIn = extract().await?;
-    let accounts = ExportData::state();
-    Ok(Reply::file("account-data.json", &accounts.export(&me.account).await?))
-}
-
 #[component]
 pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
     let Profile { address, user_name, display_name, created_at, may_change_address, may_delete, directory, flash } =
         profile;
-    let note = flash_note(&flash, 0, now);
+    let note = export_note(PAGE, &flash).or_else(|| flash_note(&flash, 0, now));
 
     let name = match display_name {
         Some(name) if directory.as_ref().is_some_and(|directory| directory.sets_name) => synced_name(name),
@@ -131,7 +121,7 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
                     <li class="item">
                         <ItemLabel icon=IconName::FileText name=t!("profile-export") facts=vec![t!("account-data-text").into_any()] />
                         <div class="item-actions">
-                            <ButtonForm repeatable=true action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
+                            <ButtonForm repeatable=true action=export_action(PAGE) label=t!("account-export") kind=Kind::Outlined />
                         </div>
                     </li>
                     <li class="item"><ItemLabel icon=IconName::Lock name=t!("profile-account") facts=account_facts />{delete}</li>

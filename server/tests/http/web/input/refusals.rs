@@ -21,10 +21,11 @@ use crate::sign_in::step_up::add_key;
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 26] = [
+const INFALLIBLE_FORMS: [&str; 27] = [
     "/forms/account/keep/another",
     "/forms/account/keep/skip",
     "/forms/account/address/another",
+    "/forms/account/delete/export",
     "/forms/account/dismiss-suggestion",
     "/forms/account/end-others",
     "/forms/account/export",
