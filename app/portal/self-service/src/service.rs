@@ -103,7 +103,7 @@ impl Accounts {
                     return Ok(());
                 }
                 assurance::count_sign_out(user, context.session.handle, Some(device))?;
-                user.sign_out_device(device);
+                user.revoke_device(device);
                 effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
             })
             .await

@@ -151,6 +151,18 @@ async fn unconfirmed_enrolment_and_step_up_send_no_notification() {
 }
 
 #[tokio::test]
+async fn device_that_was_signed_out_from_elsewhere_signs_in_as_a_new_browser() {
+    let app = TestApp::open().await;
+    let (ada, lost, kept) = (email_account(&app).await, email_account(&app).await, email_account(&app).await);
+    app.portal.accounts.sign_out_device(&ada.signed_in(), lost.device()).await.done();
+
+    for (browser, alerts) in [(kept, 0), (lost, 1)] {
+        let emails = app.notifications_sent_by(browser.new_session().await.sign_in(ADA)).await;
+        assert_eq!(emails.len(), alerts, "{emails:?}");
+    }
+}
+
+#[tokio::test]
 async fn session_revocation_export_and_deletion_notify_owner() {
     let app = TestApp::open().await;
     let ada = with_firefox(email_account(&app).await);

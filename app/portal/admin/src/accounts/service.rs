@@ -417,7 +417,7 @@ impl AccountService {
                 let browsers = Device::of_sessions(&self.admin.backend, user, |_| Vec::new());
                 let found = browsers.into_iter().find(|browser| browser.handle == device);
                 let name = found.map_or_else(|| device.to_string(), |found| found.browser.to_string());
-                user.sign_out_device(device);
+                user.revoke_device(device);
                 Ok(Change { event: change.event.change("device", Some(&name), None), ..change })
             })
             .await

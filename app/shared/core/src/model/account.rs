@@ -1,14 +1,15 @@
 //! The data that an account has but a visitor does not, such as known browsers, suspended factors and former email
 //! addresses.
 
+use std::ops::Range;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    ActionCounts, BrowserId, ChangeHistory, ChangeNumber, EmailAddress, EnrolmentWindow, FactorId, FactorLevel,
-    FactorRecord, Issuer, Language, OrganisationData, PendingInvitation, TimeBounds, Timestamp, UserName,
+    ActionCounts, BrowserId, ChangeHistory, ChangeNumber, DeviceHandle, EmailAddress, EnrolmentWindow, FactorId,
+    FactorLevel, FactorRecord, Issuer, Language, OrganisationData, PendingInvitation, TimeBounds, Timestamp, UserName,
 };
 
 /// The maximum number of returning browsers per account. The least recently seen is evicted first.
@@ -100,6 +101,11 @@ pub struct Account {
     browsers: Vec<BrowserId>,
     /// The account's data for single sign-on, the directory and the admin console.
     pub organisation: OrganisationData,
+}
+
+impl BrowserId {
+    /// The bytes that a browser's id shares with its [`DeviceHandle`].
+    pub const DEVICE_PART: Range<usize> = 4..8;
 }
 
 /// A previous email address of the account.
@@ -257,6 +263,12 @@ impl Account {
     /// Forgets all browsers except the one whose cookies hold the ids `cookie_ids`.
     pub fn forget_browsers_except(&mut self, cookie_ids: &[BrowserId]) {
         self.browsers.retain(|browser| cookie_ids.contains(browser));
+    }
+
+    /// Forgets the browser that is signed in as `device`.
+    pub(super) fn forget_browser_of(&mut self, device: DeviceHandle) {
+        self.browsers
+            .retain(|browser| browser.as_bytes()[BrowserId::DEVICE_PART] != device.as_bytes()[BrowserId::DEVICE_PART]);
     }
 
     /// Clears all known browsers, so that the next sign-in from each triggers a new-browser notification.

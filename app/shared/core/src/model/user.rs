@@ -443,6 +443,14 @@ impl User {
         }
     }
 
+    /// Signs a device out from elsewhere. It may be in other hands, so its next sign-in counts as that of a new browser.
+    pub fn revoke_device(&mut self, device: DeviceHandle) {
+        self.sign_out_device(device);
+        if let Some(account) = &mut self.account {
+            account.forget_browser_of(device);
+        }
+    }
+
     /// Adds a session, replacing the one with the same handle.
     pub fn add_session(&mut self, entry: SessionEntry) {
         self.sessions.retain(|session| session.handle != entry.handle);

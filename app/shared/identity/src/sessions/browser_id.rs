@@ -2,14 +2,15 @@
 //! before.
 //!
 //! An id has 16 bytes. The first four are a keyed hash of the account's id, so that the server can find and replace
-//! that account's previous id in the cookie, without the cookie revealing the account. The last four are a MAC of the
-//! first twelve.
+//! that account's previous id in the cookie, without the cookie revealing the account. The next four tie the id to its
+//! device, four are random, and the last four are a MAC of the first twelve.
 
-use postern_core::model::{BrowserId, UserId};
+use postern_core::model::{BrowserId, DeviceHandle, UserId};
 use postern_core::seal::LookupKey;
 
-/// Turns random bytes into an id for a browser that signs in to `account`.
-pub(super) fn issue(lookup: &LookupKey, account: UserId, mut bytes: [u8; 16]) -> BrowserId {
+/// Turns random bytes into an id for a browser that signs in to `account` as `device`.
+pub(super) fn issue(lookup: &LookupKey, account: UserId, device: DeviceHandle, mut bytes: [u8; 16]) -> BrowserId {
+    bytes[BrowserId::DEVICE_PART].copy_from_slice(&device.as_bytes()[BrowserId::DEVICE_PART]);
     bytes[..4].copy_from_slice(&lookup.hash("device", &[account.as_bytes()])[..4]);
     let mac = mac_of(lookup, &bytes);
     bytes[12..].copy_from_slice(&mac.to_be_bytes());

@@ -33,8 +33,6 @@ impl SessionService {
     /// - The handle still has a live session or grants. Otherwise a thief with an old copy of the accounts cookie could
     ///   end a sign-in that Ada makes after she has signed out.
     pub async fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> Result<SignInDevice, InternalError> {
-        let browser_id = browser_id::issue(&self.backend.lookup, id, self.backend.entropy.id());
-
         let is_known =
             user.account.as_ref().is_some_and(|it| browser.devices.iter().any(|id| it.is_known_browser(*id)));
         let last = browser.accounts.iter().find(|(account, _)| *account == id).map(|(_, handle)| *handle);
@@ -42,7 +40,7 @@ impl SessionService {
             Some(handle) if is_known && self.is_in_use(id, user, handle).await? => handle,
             _ => self.backend.entropy.id(),
         };
-        Ok(SignInDevice { id: browser_id, handle })
+        Ok(SignInDevice { id: browser_id::issue(&self.backend.lookup, id, handle, self.backend.entropy.id()), handle })
     }
 
     /// Returns whether a device has a live session or grants. A corrupt list of grants counts as empty.
