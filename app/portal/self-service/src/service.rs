@@ -213,7 +213,7 @@ impl Accounts {
                 user.end_other_sessions(handle);
                 user.record_proof(handle, Proof::new(factor, LEVEL, effects.now));
 
-                effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
+                effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.to_string()))?;
                 if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
                     account.end_sign_ins();
                     account.remember_address(previous, level, time);

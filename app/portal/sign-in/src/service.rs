@@ -315,7 +315,7 @@ impl SignIn {
         } else if let Some(recovery) = recovery {
             effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed(recovery))?;
         } else if is_new_browser {
-            effects.record(user, context, &EMAIL, &AccountChange::new_browser(context))?;
+            effects.record(user, context, &EMAIL, &AccountChange::SignedIn)?;
         } else {
             effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
         }

@@ -167,3 +167,22 @@ async fn address_change_notification_bypasses_rate_limit() {
 
     assert_eq!(to, [ADA, BOB]);
 }
+
+#[tokio::test]
+async fn new_account_and_digest_say_that_a_browser_stays_signed_in() {
+    let app = TestApp::open().await;
+    let sign_in = async || drop(app.visitor().await.staying().sign_in(ADA).await);
+
+    let emails = app.notifications_sent_by(sign_in()).await;
+    assert!(with_subject(&emails, "Your account was created")[0].text.expose().contains("stays signed in until"));
+
+    let emails = app
+        .notifications_sent_by(async {
+            for _ in 0..4 {
+                sign_in().await;
+            }
+            app.deliver_and_wait_for_digest().await;
+        })
+        .await;
+    assert!(with_subject(&emails, "More changes to your account")[0].text.expose().contains("stays signed in until"));
+}

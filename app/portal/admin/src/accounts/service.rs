@@ -343,7 +343,7 @@ impl AccountService {
                 }
 
                 let Change { event, notification } =
-                    self.admin.changes().notified_change(AccountChange::AddressChanged(new.masked()));
+                    self.admin.changes().notified_change(AccountChange::AddressChanged(new.to_string()));
                 self.admin.changes().save_change(tx, edit, Change { event: event.address(new), notification }).await?;
                 Ok(())
             })

@@ -213,6 +213,11 @@ pub fn add_passkey(
     add_factor(user, key, authorized_by, actor, now)
 }
 
+/// Returns whether [adding a factor](add_factor) now would sign another browser out.
+pub fn new_factor_ends_other_sessions(user: &User) -> bool {
+    user.sessions.len() > 1 && required_level(user) == FactorLevel::Mail
+}
+
 /// Adds or replaces a confirmed factor and returns its assurance level. Adding the account's first second factor
 /// revokes all sessions except `actor`.
 ///

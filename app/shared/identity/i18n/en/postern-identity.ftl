@@ -111,6 +111,7 @@ report-check-account = Sign in, then review your sign-in methods and your recent
 
 mail-greeting = Hello { $name },
     .unnamed = Hello,
+mail-colon = :
 mail-footer = Sent to { $address } by { $host }.
     .service = Sent for { $service } by { $portal }.
 mail-help = Need help? Contact { $contact }.
@@ -241,6 +242,7 @@ notification-enrolled = A sign-in method was added to your account
     .caption = Added on { $time }
     .codes = If you were given recovery codes, keep them in a safe place. They let you sign in if you lose this method.
     .question = Didn’t add this method?
+    .signed-out = Your other devices were signed out. Sign in there again, and confirm with this method.
 notification-kept = A suspended sign-in method works again
     .text = The method below was reviewed on the Security page and kept, so you can sign in with it again.
 notification-welcome = Your account is ready
@@ -276,9 +278,9 @@ notification-recovery-used = A recovery code was used
         }
 notification-address-changed = The email address of your account was changed
     .text = Your account’s email address is now { $address }. Your other browsers and devices were signed out.
-    .replaced = Your account’s email address is now { $address }. You can no longer sign in with the old address.
+    .replaced = You can no longer sign in with the address that received this email. Your account now has a different address, which we have shortened here: { $address }. Your other browsers and devices were signed out.
 notification-address-restored = The email address of your account was changed back
-    .text = Your account’s email address is { $address } again, because someone at that address told us that they had not made the change. You can now sign in only with that address, and all devices were signed out.
+    .text = Your account has its earlier email address again ({ $address }), because someone at that address told us that they had not made the change. You can now sign in only with that address, and all devices were signed out.
 notification-wrong-answers = Five failed attempts to sign in to your account
     .text = Someone failed the second step of signing in to your account five times in a row. If this wasn’t you, someone else can read your email or is using a browser where you are signed in. Change the password of your email account, and then select “This wasn’t me” below.
 notification-factor-locked = A second factor of your account is locked
@@ -333,6 +335,7 @@ notification-app-password-removed = An app password of your account was removed
 notification-used = Your account was used
 notification-digest = More changes to your account
     .text = To avoid sending you too many emails, we have summarised what happened in your account since our last one:
+    .stays = At least one of these browsers stays signed in until { $time }.
 notification-occurrences =
     { $count ->
         [one] { $title }: once

@@ -116,6 +116,7 @@ report-check-account = Connectez-vous, puis vérifiez vos méthodes de connexion
 
 mail-greeting = Bonjour { $name },
     .unnamed = Bonjour,
+mail-colon = {"\u00A0"}:
 mail-footer = Envoyé à { $address } par { $host }.
     .service = Envoyé par { $portal } pour { $service }.
 mail-help = Besoin d’aide ? Contactez { $contact }.
@@ -245,6 +246,7 @@ notification-enrolled = Une méthode de connexion a été ajoutée à votre comp
     .caption = Ajout le { $time }
     .codes = Si vous avez aussi reçu des codes de récupération, gardez-les en lieu sûr, au cas où vous perdriez cette méthode.
     .question = Vous n’avez pas ajouté cette méthode ?
+    .signed-out = Vos autres appareils ont été déconnectés. Reconnectez-vous-y et confirmez avec cette méthode.
 notification-kept = Une méthode de connexion suspendue fonctionne à nouveau
     .text = La méthode ci-dessous a été examinée sur la page Sécurité et conservée. Vous pouvez donc à nouveau l’utiliser pour vous connecter.
 notification-welcome = Votre compte est prêt
@@ -280,9 +282,9 @@ notification-recovery-used = Un code de récupération a été utilisé
         }
 notification-address-changed = L’adresse e-mail de votre compte a été modifiée
     .text = L’adresse e-mail de votre compte est désormais { $address }. Vos autres navigateurs et appareils ont été déconnectés.
-    .replaced = L’adresse e-mail de votre compte est désormais { $address }. L’ancienne adresse ne permet plus de vous connecter.
+    .replaced = L’adresse qui a reçu cet e-mail ne permet plus de vous connecter. Votre compte a désormais une autre adresse, abrégée ici : { $address }. Vos autres navigateurs et appareils ont été déconnectés.
 notification-address-restored = L’ancienne adresse e-mail de votre compte a été rétablie
-    .text = L’adresse e-mail de votre compte est à nouveau { $address }, car la personne qui la détient nous a signalé ne pas être à l’origine du changement. Seule cette adresse permet désormais de vous connecter, et tous les appareils ont été déconnectés.
+    .text = Votre compte a retrouvé son adresse e-mail précédente ({ $address }), car la personne qui la détient nous a signalé ne pas être à l’origine du changement. Seule cette adresse permet désormais de vous connecter, et tous les appareils ont été déconnectés.
 notification-wrong-answers = Cinq échecs de connexion à votre compte
     .text = Quelqu’un a échoué cinq fois de suite à la seconde étape de la connexion à votre compte. Si ce n’était pas vous, une autre personne peut lire vos e-mails ou utilise l’une de vos sessions. Changez le mot de passe de votre messagerie, puis choisissez « Ce n’était pas moi » ci-dessous.
 notification-factor-locked = Un second facteur de votre compte est bloqué
@@ -337,6 +339,7 @@ notification-app-password-removed = Un mot de passe d’application de votre com
 notification-used = Votre compte a été utilisé
 notification-digest = Autres modifications de votre compte
     .text = Pour ne pas vous envoyer trop d’e-mails, nous résumons ici ce qui s’est passé sur votre compte depuis notre dernier message :
+    .stays = Au moins un de ces navigateurs reste connecté jusqu’au { $time }.
 notification-occurrences =
     { $count ->
         [one] { $title } : une fois

@@ -6,8 +6,7 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code;
 use postern_core::model::{
-    BrowserName, EmailAddress, Event, EventKind, EventSource, FactorKind, Network, SessionContext, Timestamp, User,
-    UserId,
+    EmailAddress, Event, EventKind, EventSource, FactorKind, Network, SessionContext, Timestamp, User, UserId,
 };
 use postern_core::port::{Key, LogEntry};
 
@@ -118,11 +117,14 @@ impl<'a> Effects<'a> {
         context: &SessionContext,
         change: &AccountChange,
     ) -> Result<(), InternalError> {
+        let signs_in =
+            matches!(change.kind(), EventKind::SignedIn | EventKind::AccountMade | EventKind::RecoveryLinkRedeemed);
         let origin = ChangeOrigin {
             source: context.network.into(),
             browser: context.browser.name.clone(),
             session: Some(context.session.handle),
             at: self.now,
+            stays_until: (signs_in && context.session.stays).then_some(context.session.expires_at),
         };
         self.add_notification(user, origin, change)?;
         if let Some(event) = self.audit.last_mut().filter(|event| event.action == change.kind().into()) {
@@ -147,8 +149,7 @@ impl<'a> Effects<'a> {
         network: Network,
         change: &AccountChange,
     ) -> Result<(), InternalError> {
-        let origin =
-            ChangeOrigin { source: network.into(), browser: BrowserName::default(), session: None, at: self.now };
+        let origin = ChangeOrigin { source: network.into(), ..ChangeOrigin::admin(self.now) };
         self.add_notification(user, origin, change)
     }
 

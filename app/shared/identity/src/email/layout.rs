@@ -175,6 +175,7 @@ impl Advice {
 #[derive(Template)]
 #[template(path = "email.txt", escape = "none")]
 struct PlainText<'a> {
+    colon: &'a str,
     email: &'a Content,
     footer: &'a str,
 }
@@ -245,7 +246,8 @@ impl Content {
     pub fn render(&self, from: Sender<'_>, envelope: Envelope) -> Email {
         let Sender { portal, origin, branding, .. } = from;
         let Envelope { to, created_at, ttl, requested_by } = envelope;
-        let subject = self.subject.clone().unwrap_or_else(|| format!("{portal}: {}", self.heading));
+        let colon = &t!("mail-colon");
+        let subject = self.subject.clone().unwrap_or_else(|| format!("{portal}{colon} {}", self.heading));
         let footer = &match &self.service {
             // A service's email must have no links and no text from the caller. Its footer therefore leaves out the
             // portal's host and the recipient's address, which mail programs would turn into links.
@@ -254,7 +256,7 @@ impl Content {
         };
         let support_address = from.support_address();
 
-        let text = Secret::new(PlainText { email: self, footer }.to_string());
+        let text = Secret::new(PlainText { colon, email: self, footer }.to_string());
         let html = Html {
             email: self,
             footer,

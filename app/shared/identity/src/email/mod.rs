@@ -40,7 +40,7 @@ pub use held::HeldEmails;
 pub use held_email::HeldEmail;
 pub use invitation::InvitationEmail;
 pub use layout::{Envelope, Sender};
-pub use notification::{AccountChange, Recovery, ReportEffects};
+pub use notification::{AccountChange, Recovery, ReportEffects, notification_title};
 pub(crate) use notification::{ChangeOrigin, NotificationDraft};
 pub use outbox::DemoOutbox;
 pub use person::Person;

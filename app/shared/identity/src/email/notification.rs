@@ -10,7 +10,7 @@ use postern_core::factor::recovery_codes;
 use postern_core::model::typed_text::defang;
 use postern_core::model::{
     BrowserName, ChangeNumber, Email, EmailAddress, EventKind, EventSource, FactorKind, FactorRecord, Language, Role,
-    SessionContext, SessionHandle, Timestamp, User,
+    SessionHandle, Timestamp, User,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 use serde::{Deserialize, Serialize};
@@ -30,7 +30,7 @@ const WELCOME_PERIOD: Duration = Duration::from_hours(14 * 24);
 /// Maximum number of source networks listed in a digest email.
 const MAX_SOURCES: usize = 5;
 
-/// An account event that triggers a notification. Strings hold the name of a credential, or a masked address.
+/// An account event that triggers a notification. Strings hold the name of a credential, or an address.
 pub enum AccountChange {
     /// An enrolment was completed.
     FactorAdded {
@@ -43,6 +43,8 @@ pub enum AccountChange {
         is_before_codes: bool,
         /// Whether this is the first second factor of a new account.
         is_welcome: bool,
+        /// Whether the factor has signed other browsers out.
+        ends_sessions: bool,
     },
     /// The owner reviewed a suspended factor and kept it, so it is usable again.
     FactorKept(FactorSummary),
@@ -60,18 +62,15 @@ pub enum AccountChange {
     VaultUnlinked(FactorSummary),
     /// The account was created, with these second factors.
     Created(Vec<FactorSummary>),
-    /// Somebody signed in to the account.
-    SignedIn {
-        /// When the session ends, if the browser stays signed in.
-        stays_until: Option<Timestamp>,
-    },
+    /// Somebody signed in to the account, in a browser that it does not know.
+    SignedIn,
     /// New recovery codes have replaced the previous ones.
     CodesRenewed,
     /// A recovery code was used. Holds the number of codes that are left.
     RecoveryCodeUsed(usize),
     /// The email address was changed. Holds the new address.
     AddressChanged(String),
-    /// Like `AddressChanged`, but sent to the old email address.
+    /// Like `AddressChanged`, but sent to the old email address. The new address is masked.
     AddressReplaced(String),
     /// A change of address was undone.
     AddressRestored(String),
@@ -143,11 +142,6 @@ pub struct Recovery {
 }
 
 impl AccountChange {
-    /// Describes the sign-in of `context`, in a browser that the account does not know.
-    pub fn new_browser(context: &SessionContext) -> Self {
-        Self::SignedIn { stays_until: context.session.stays.then_some(context.session.expires_at) }
-    }
-
     /// Returns the change for a new factor. `user` is the state before the factor is added.
     pub fn enrolment(user: &User, factor: &FactorRecord, provider: Option<&'static str>, now: Timestamp) -> Self {
         let is_before_codes = user.find_by_kind(&recovery_codes::KIND).is_none();
@@ -155,7 +149,17 @@ impl AccountChange {
             .account
             .as_ref()
             .is_some_and(|account| !account.has_had_second_factor && now < account.created_at + WELCOME_PERIOD);
-        Self::FactorAdded { factor: FactorSummary::new(user, factor), provider, is_before_codes, is_welcome }
+        // The record already has a factor that was confirmed with a code.
+        let mut before = user.clone();
+        before.factors.retain(|other| other.id != factor.id);
+        let ends_sessions = assurance::new_factor_ends_other_sessions(&before);
+        Self::FactorAdded {
+            factor: FactorSummary::new(user, factor),
+            provider,
+            is_before_codes,
+            is_welcome,
+            ends_sessions,
+        }
     }
 
     /// Describes a "This wasn't me" report that covers the change `since` and all later changes. `user` is the state
@@ -178,7 +182,7 @@ impl AccountChange {
             Self::VaultLinked(_) => EventKind::VaultLinked,
             Self::VaultUnlinked(_) => EventKind::VaultUnlinked,
             Self::Created(_) => EventKind::AccountMade,
-            Self::SignedIn { .. } => EventKind::SignedIn,
+            Self::SignedIn => EventKind::SignedIn,
             Self::CodesRenewed => EventKind::CodesRenewed,
             Self::RecoveryCodeUsed(_) => EventKind::RecoveryUsed,
             Self::AddressChanged(_) => EventKind::AddressChanged,
@@ -289,7 +293,7 @@ impl AccountChange {
             Self::VaultUnlinked(_) => t!("notification-vault-unlinked", "text"),
             Self::Created(factors) if factors.is_empty() => t!("notification-account-created", "text"),
             Self::Created(_) => t!("notification-account-created", "methods"),
-            Self::SignedIn { .. } => t!("notification-signed-in", "text"),
+            Self::SignedIn => t!("notification-signed-in", "text"),
             Self::CodesRenewed => t!("notification-codes-renewed", "text"),
             Self::RecoveryCodeUsed(count) => t!("notification-recovery-used", "text", count = count),
             Self::AddressChanged(address) => t!("notification-address-changed", "text", address = defang(address)),
@@ -341,7 +345,8 @@ impl AccountChange {
     }
 }
 
-fn title(kind: EventKind) -> String {
+/// Returns the heading of the email about an event.
+pub fn notification_title(kind: EventKind) -> String {
     match kind {
         EventKind::Enrolled => t!("notification-enrolled"),
         EventKind::Renamed => t!("notification-renamed"),
@@ -463,12 +468,14 @@ pub struct ChangeOrigin {
     pub session: Option<SessionHandle>,
     /// When the change was made.
     pub at: Timestamp,
+    /// When the session ends, if the change has signed in a browser that stays signed in.
+    pub stays_until: Option<Timestamp>,
 }
 
 impl ChangeOrigin {
     /// Returns the origin of an admin's change, which names neither a browser nor a session.
     pub fn admin(at: Timestamp) -> Self {
-        Self { source: EventSource::Admin, browser: BrowserName::default(), session: None, at }
+        Self { source: EventSource::Admin, browser: BrowserName::default(), session: None, at, stays_until: None }
     }
 
     /// Describes where the change came from: the browser, if it is known, and the network.
@@ -486,6 +493,9 @@ pub struct Notification {
     pub kind: EventKind,
     /// Where the change came from.
     pub source: EventSource,
+    /// See [`ChangeOrigin::stays_until`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stays_until: Option<Timestamp>,
     /// The "This wasn't me" URL, if the change can be reported.
     pub report_link: Option<String>,
     /// The language in which `email` was rendered.
@@ -546,19 +556,17 @@ impl NotificationDraft {
         let Self { kind, to, origin, report_link, language, content, .. } = self;
         let envelope = Envelope { to, created_at: origin.at, ttl: NOTIFICATION_LIFETIME, requested_by: origin.session };
         let email = i18n::with_language(language, || content.render(from, envelope));
-        Notification { kind, source: origin.source, report_link, language, email }
+        Notification { kind, source: origin.source, stays_until: origin.stays_until, report_link, language, email }
     }
 }
 
 fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrigin) -> Content {
     let time = from.day_and_time(origin.at);
     let mut details = vec![t!("notification-when", time = &time), t!("notification-from", source = origin.describe())];
-    if let AccountChange::SignedIn { stays_until: Some(until) } = change {
-        details.push(t!("notification-stays-signed-in", time = from.day_and_time(*until)));
-    }
+    details.extend(origin.stays_until.map(|until| t!("notification-stays-signed-in", time = from.day_and_time(until))));
     let items = method_list(from, change.labelled_factors(), origin.at);
     let mut content = Content {
-        heading: title(change.kind()),
+        heading: notification_title(change.kind()),
         text: change.text(from.support),
         panel: Panel { items, details, ..Panel::default() },
         button: next_step(change.kind()).map(|(label, path)| from.link(label, path)),
@@ -566,13 +574,16 @@ fn describe_change(from: Sender<'_>, change: &AccountChange, origin: &ChangeOrig
     };
 
     match change {
-        AccountChange::FactorAdded { factor, provider, is_before_codes, is_welcome } => {
+        AccountChange::FactorAdded { factor, provider, is_before_codes, is_welcome, ends_sessions } => {
             content.panel = Panel {
                 caption: Some(t!("notification-enrolled", "caption", time = time)),
                 items: vec![Item { name: factor.kind_name(), description: origin.describe() }],
                 details: provider.iter().map(|name| t!("notification-provider", name = *name)).collect(),
                 ..Panel::default()
             };
+            if *ends_sessions {
+                content.notes.push(t!("notification-enrolled", "signed-out"));
+            }
             if *is_before_codes {
                 content.notes.push(t!("notification-enrolled", "codes"));
             }
@@ -685,6 +696,9 @@ pub(super) struct Digest {
     pub counts: Vec<(EventKind, u32)>,
     pub sources: Vec<EventSource>,
     pub has_more_sources: bool,
+    /// When the last of the sessions ends that have signed in and stay signed in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stays_until: Option<Timestamp>,
     /// A single "This wasn't me" link covering all aggregated notifications.
     pub report_link: Option<String>,
     /// The session that caused the newest notification.
@@ -702,6 +716,7 @@ impl Digest {
             counts: Vec::new(),
             sources: Vec::new(),
             has_more_sources: false,
+            stays_until: None,
             report_link: None,
             requested_by: None,
             language: Language::English,
@@ -712,6 +727,7 @@ impl Digest {
     pub fn add(&mut self, notification: &Notification, now: Timestamp) {
         self.since = self.since.min(now);
         self.until = self.until.max(now);
+        self.stays_until = self.stays_until.max(notification.stays_until);
 
         match self.counts.iter_mut().find(|(kind, _)| *kind == notification.kind) {
             Some((_, count)) => *count = count.saturating_add(1),
@@ -743,9 +759,10 @@ impl Digest {
 
             let mut items = Vec::new();
             for (kind, count) in self.counts {
-                items.push(Item::from(t!("notification-occurrences", title = title(kind), count = count)));
+                items.push(Item::from(t!("notification-occurrences", title = notification_title(kind), count = count)));
             }
-            let details = vec![t!("notification-when", time = when), t!("notification-from", source = sources)];
+            let mut details = vec![t!("notification-when", time = when), t!("notification-from", source = sources)];
+            details.extend(self.stays_until.map(|at| t!("notification-digest", "stays", time = from.day_and_time(at))));
 
             let advice = match self.report_link {
                 Some(url) => report_advice(url, None),

@@ -82,7 +82,7 @@ fn minutes(ttl: Duration) -> String {
 fn code_content(site: &str, heading: String, code: &str, validity: String) -> Content {
     Content {
         kind: EmailKind::Code,
-        subject: Some(format!("{site}: {}", t!("mail-code", "subject", code = code))),
+        subject: Some(format!("{site}{} {}", t!("mail-colon"), t!("mail-code", "subject", code = code))),
         heading,
         text: t!("mail-code"),
         code: Some(Secret::new(code.to_owned())),

@@ -86,12 +86,19 @@ fn changes() -> [AccountChange; 33] {
         summary
     };
     [
-        AccountChange::FactorAdded { factor: app(), provider: None, is_before_codes: true, is_welcome: true },
+        AccountChange::FactorAdded {
+            factor: app(),
+            provider: None,
+            is_before_codes: true,
+            is_welcome: true,
+            ends_sessions: false,
+        },
         AccountChange::FactorAdded {
             factor: key(),
             provider: Some("1Password"),
             is_before_codes: false,
             is_welcome: false,
+            ends_sessions: true,
         },
         AccountChange::FactorRenamed(app()),
         AccountChange::FactorRemoved(app()),
@@ -102,7 +109,7 @@ fn changes() -> [AccountChange; 33] {
         AccountChange::VaultUnlinked(key()),
         AccountChange::Created(Vec::new()),
         AccountChange::Created(vec![added_now(app()), added_now(factor(hotp::KIND))]),
-        AccountChange::SignedIn { stays_until: None },
+        AccountChange::SignedIn,
         AccountChange::CodesRenewed,
         AccountChange::RecoveryCodeUsed(1),
         AccountChange::AddressChanged(address()),
@@ -148,17 +155,13 @@ fn notification(change: &AccountChange) -> Sample {
     };
     let origin = match kind {
         EventKind::Reset | EventKind::Unblocked => ChangeOrigin::admin(at()),
-        EventKind::ApplicationLocked => ChangeOrigin {
-            source: EventSource::Network("192.0.2.7".to_owned()),
-            browser: BrowserName::default(),
-            session: None,
-            at: at(),
-        },
+        EventKind::ApplicationLocked => {
+            ChangeOrigin { source: EventSource::Network("192.0.2.7".to_owned()), ..ChangeOrigin::admin(at()) }
+        }
         _ => ChangeOrigin {
             source: EventSource::Network("192.0.2.7".to_owned()),
             browser: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
-            session: None,
-            at: at(),
+            ..ChangeOrigin::admin(at())
         },
     };
     let email = NotificationDraft::new(sender(), owner().address, change, origin, link.map(str::to_owned))
@@ -279,6 +282,10 @@ fn attributes<'a>(html: &'a str, name: &str) -> Vec<&'a str> {
     html.split(&start).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
+fn colon(language: Language) -> &'static str {
+    if language == Language::French { "\u{a0}:" } else { ":" }
+}
+
 #[test]
 fn text_and_html_parts_have_same_content() {
     in_each_language(|language, Sample { name, email, .. }| {
@@ -286,7 +293,8 @@ fn text_and_html_parts_have_same_content() {
         assert_eq!(html.remove(0), sender().portal, "{name}");
 
         // In the text version, a link is below its label, and list items and quotations have a prefix.
-        let text = email.text.expose().replace(":\nhttps:", "\nhttps:").replace("\n- ", "\n").replace("\n> ", "\n");
+        let before_link = format!("{}\nhttps:", colon(language));
+        let text = email.text.expose().replace(&before_link, "\nhttps:").replace("\n- ", "\n").replace("\n> ", "\n");
         let text: Vec<_> = text.lines().filter(|line| !line.is_empty() && !line.starts_with(ORIGIN)).collect();
         assert_eq!(text, html, "{name} in {language:?}");
     });
@@ -357,7 +365,7 @@ fn service_code_names_the_service_and_has_no_link_or_text_of_the_caller() {
         let email = with_language(language, render);
         let html = email.html.expose();
 
-        assert!(email.subject.expose().starts_with("<i>Shop</i>: 042917"));
+        assert!(email.subject.expose().starts_with(&format!("<i>Shop</i>{} 042917", colon(language))));
         assert_eq!(visible_lines(html)[0], "<i>Shop</i>");
         assert!(!html.contains(&with_language(language, || t!("mail-code-sign-in"))), "{html}");
         assert!(!["href", "src=", "example.org", "<i>"].iter().any(|pattern| html.contains(pattern)), "{html}");

@@ -315,10 +315,10 @@ impl VerificationContext for UserVerification<'_> {
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
             // That alert would hide that a new browser has access for weeks.
             if is_new_browser && context.session.stays {
-                effects.notify(user, context, &AccountChange::new_browser(context))?;
+                effects.notify(user, context, &AccountChange::SignedIn)?;
             }
         } else if is_new_browser {
-            effects.notify(user, context, &AccountChange::new_browser(context))?;
+            effects.notify(user, context, &AccountChange::SignedIn)?;
         } else if let Some(change) = enrolment {
             effects.notify(user, context, &change)?;
         }
