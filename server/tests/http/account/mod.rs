@@ -7,3 +7,4 @@ mod radius;
 mod secrets;
 mod security;
 mod sessions;
+mod signed_out;

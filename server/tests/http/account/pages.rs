@@ -34,8 +34,9 @@ pub async fn assert_page(browser: &mut Browser, path: &str, heading: &str) -> Te
 async fn assert_redirects(browser: &mut Browser, path: &str, target: &str) {
     for method in [Method::HEAD, Method::GET] {
         let response = browser.send(browser.request(method, path)).await;
+        let location = response.location().unwrap_or_default();
         assert_eq!(
-            (response.status, response.location().as_deref(), response.body.as_str()),
+            (response.status, location.split("?return=").next(), response.body.as_str()),
             (303, Some(target), ""),
             "{path}"
         );

@@ -60,6 +60,7 @@ add-factor-upcoming = Ab dem { $time } verlangt { $name } einen Passkey oder ein
 add-factor-needs-approval = Mit einem neuen Passkey können Sie sich sofort anmelden. Für Anwendungen, die einen Passkey verlangen, muss er außerdem freigegeben werden: Wenden Sie sich an { $contact }.
 add-factor-codes-follow = Danach speichern Sie Ihre Wiederherstellungscodes.
     .held = Wir empfehlen einen Passkey, weil dieses Portal keine E-Mails sendet. Wenn Sie stattdessen eine App wählen, müssen Sie bei jeder Anmeldung zusätzlich { $contact } nach einem Anmeldecode fragen.
+add-factor-signs-out = Wenn Sie diese Methode hinzufügen, werden Ihre anderen Geräte abgemeldet.
 add-factor-other = Andere Methode wählen
 add-factor-cancel = Abbrechen
 another-device = Weiteres Gerät einrichten
@@ -321,7 +322,7 @@ app-password-removed = Das App-Passwort wurde entfernt.
 ## Change address
 
 change-address-heading = E-Mail-Adresse ändern
-change-address-intro = Bis Sie die neue Adresse bestätigen, melden Sie sich weiterhin mit { $current } an.
+change-address-intro = Bis Sie die neue Adresse bestätigen, melden Sie sich weiterhin mit { $current } an. Mit der Änderung werden Ihre anderen Geräte abgemeldet.
 change-address-address = Neue E-Mail-Adresse
 change-address-hint = Wir senden einen Hinweis auf die Änderung an Ihre alte Adresse.
     .held = Dieses Portal sendet keine E-Mails. Sie müssen also { $contact } nach dem Code fragen.

@@ -60,6 +60,7 @@ add-factor-upcoming = From { $time }, { $name } needs a passkey or an authentica
 add-factor-needs-approval = You can sign in with a new passkey straight away. Before it opens applications that require a passkey, it must also be approved: contact { $contact }.
 add-factor-codes-follow = Next, you will save your recovery codes.
     .held = We recommend a passkey, because this portal sends no emails. If you choose an authenticator app, every sign-in also needs a sign-in code that you have to get from { $contact }.
+add-factor-signs-out = Adding this method signs you out on your other devices.
 add-factor-other = Choose another method
 add-factor-cancel = Cancel
 another-device = Set up another device
@@ -321,7 +322,7 @@ app-password-removed = The app password has been removed.
 ## Change address
 
 change-address-heading = Change your email address
-change-address-intro = Until you confirm the new address, you continue to sign in with { $current }.
+change-address-intro = Until you confirm the new address, you continue to sign in with { $current }. The change signs you out on your other devices.
 change-address-address = New email address
 change-address-hint = We will send a notice of the change to your old address.
     .held = This portal sends no emails, so you will have to ask { $contact } for the code.

@@ -60,6 +60,7 @@ add-factor-upcoming = À partir du { $time }, { $name } exige une clé d’accè
 add-factor-needs-approval = Vous pouvez vous connecter tout de suite avec une nouvelle clé d’accès. Pour les applications qui en exigent une, elle doit aussi être approuvée : contactez { $contact }.
 add-factor-codes-follow = Ensuite, vous enregistrerez vos codes de récupération.
     .held = Nous recommandons une clé d’accès, car ce portail n’envoie pas d’e-mails. Si vous choisissez une application, vous devrez en plus contacter { $contact } à chaque connexion pour obtenir un code.
+add-factor-signs-out = L’ajout de cette méthode déconnecte vos autres appareils.
 add-factor-other = Choisir une autre méthode
 add-factor-cancel = Annuler
 another-device = Configurer un autre appareil
@@ -321,7 +322,7 @@ app-password-removed = Le mot de passe d’application a été supprimé.
 ## Change address
 
 change-address-heading = Modifier votre adresse e-mail
-change-address-intro = Vous vous connectez avec { $current } jusqu’à la confirmation de la nouvelle adresse.
+change-address-intro = Vous vous connectez avec { $current } jusqu’à la confirmation de la nouvelle adresse. Le changement déconnecte vos autres appareils.
 change-address-address = Nouvelle adresse e-mail
 change-address-hint = Nous enverrons un avis de changement à votre ancienne adresse.
     .held = Ce portail n’envoie pas d’e-mails. Vous devrez donc contacter { $contact } pour obtenir le code.

@@ -9,9 +9,9 @@ use postern_identity::hardware_tokens::HardwareTokens;
 use postern_sign_in::factors::passkey::{PasskeyLocation, create_passkey_form};
 use postern_sign_in::factors::recovery::after_setup;
 use postern_web::ui::factor::{FactorCatalog, FactorModule};
-use postern_web::ui::path::{RETURN_PARAMETER, SIGN_OUT};
+use postern_web::ui::path::SIGN_OUT;
 use postern_web::ui::prelude::*;
-use postern_web::ui::{return_application, sign_in_first};
+use postern_web::ui::return_application;
 
 use crate::AccountPages;
 use crate::pages::confirm_token::confirmation_url;
@@ -70,21 +70,13 @@ pub(super) struct AddFactorCard {
     pub address: String,
     pub has_second_factor: bool,
     pub has_recovery_codes: bool,
+    pub signs_out_others: bool,
     /// Whom to contact for approval, if a new passkey would have to be approved.
     pub approver: Option<String>,
     pub flash: FlashMessage,
 }
 
-async fn load_page(
-    me: UiResult<SignedIn>,
-    State(accounts): State<Accounts>,
-    Extension(page): Extension<Page>,
-) -> UiResult {
-    let me = match me {
-        // The link in a reminder email leads here, so the person has to come back to this page after signing in.
-        Err(UiError::Refused(_)) if query(RETURN_PARAMETER).is_none() => return Ok(sign_in_first(&site(), page, "")),
-        me => me?,
-    };
+async fn load_page(me: SignedIn, State(accounts): State<Accounts>, Extension(page): Extension<Page>) -> UiResult {
     let state = &me.state;
     let Some((reason, minimum)) = find_reason(&accounts, state, page).await? else {
         return Ok(Reply::redirect(next_page()));
@@ -115,6 +107,7 @@ async fn load_page(
         address: state.account_address()?.to_string(),
         has_second_factor: state.has_second_factor(),
         has_recovery_codes: state.recovery_codes_left()?.is_some(),
+        signs_out_others: assurance::new_factor_ends_other_sessions(state.user()),
         approver: needs_approval.then(contact),
         flash: me.flash(page).await?,
     };
@@ -253,6 +246,7 @@ impl AddFactorCard {
                 {explanation}
                 <div class="actions">{passkey_form}{apps}{tokens}{another_device}</div>
                 {footnote.map(|text| view! { <p class="footnote">{text}</p> })}
+                {self.signs_out_others.then(|| view! { <p class="footnote">{t!("add-factor-signs-out")}</p> })}
                 {account}
                 <div class="links">{rare}{exit}</div>
             </CardPage>

@@ -4,8 +4,8 @@ use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::{email_code, is_second_factor, passkey};
 use postern_core::model::{
-    Account, AdminTokenId, ChangeNumber, EmailAddress, FactorId, Refusal, Session, SessionContext, SessionHandle,
-    Timestamp, User, UserId,
+    Account, AdminTokenId, ChangeNumber, EmailAddress, FactorId, Refusal, Session, SessionContext, SessionEntry,
+    SessionHandle, Timestamp, User, UserId,
 };
 
 use super::addresses::add_address_to_history;
@@ -45,6 +45,8 @@ pub(crate) struct Derived {
     pub(super) is_administrator: bool,
     pub(super) has_grants: bool,
     pub(super) second_factors: usize,
+    /// The signed-in sessions, each with the time until which it stays signed in, if it does.
+    pub(super) sessions: Vec<(SessionHandle, Option<Timestamp>)>,
     /// The factors that each session has verified. This is empty unless the account has OpenID Connect grants, because
     /// nothing else needs it.
     pub(super) proofs: Vec<(SessionHandle, FactorId)>,
@@ -62,6 +64,7 @@ impl Derived {
         let has_grants = account.is_some_and(|account| account.organisation.has_grants);
         let sessions = if has_grants { user.sessions.as_slice() } else { &[] };
         let proofs = sessions.iter().flat_map(|it| it.proofs.iter().map(|proof| (it.handle, proof.factor)));
+        let stays_until = |it: &SessionEntry| Some((it.handle, it.origin.as_ref()?.stay.map(|stay| stay.until)));
 
         Self {
             unique_keys: UniqueKeys::of(user, now),
@@ -69,6 +72,7 @@ impl Derived {
             is_administrator: user.is_administrator(),
             has_grants,
             second_factors: count_second_factors(user),
+            sessions: user.sessions.iter().filter_map(stays_until).collect(),
             proofs: proofs.collect(),
             disabled_at: account.and_then(Account::disabled_since),
             credentials: count_credentials(user, now),

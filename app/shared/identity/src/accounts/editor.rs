@@ -22,6 +22,7 @@ use super::privileges::{Privileges, check_session};
 use super::records::{ApiKeyFollowUp, FollowUp, last_seen, last_written};
 use super::repository::UserRepository;
 use super::role_alerts::alert_administrators;
+use super::session_ending::SessionEnding;
 use super::tables;
 use super::unique::{UniqueIndex, UniqueKeys, current_address, restorable_until};
 use crate::audit::{Action, AuditEvent};
@@ -127,6 +128,13 @@ impl AccountEditor {
             account.last_active_at = tx.time_bounds().latest;
             expires_at = None;
             let timeouts = self.backend.settings.session_timeouts;
+            if let Some(ending) = effects.audit.iter().rev().find_map(|event| SessionEnding::of(event, id)) {
+                let is_ended = |handle| user.session(handle).is_none() && session.is_none_or(|(own, _)| own != handle);
+                for &(handle, stays_until) in before.sessions.iter().filter(|(handle, _)| is_ended(*handle)) {
+                    let until = stays_until.unwrap_or(tx.now).max(tx.now + timeouts.idle);
+                    tx.put(&tables::session_ending(handle), &ending, Some(until))?;
+                }
+            }
             user.sessions.retain(|session| session.origin.as_ref().is_some_and(|it| timeouts.is_live(it, tx.now)));
             user.factors.retain(|factor| {
                 factor.confirmed_at.is_some()

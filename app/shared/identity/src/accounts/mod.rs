@@ -11,6 +11,7 @@
 //! | `factors` | [`FactorEditor`]: enrolling, renaming and removing factors |
 //! | `activity` | [`ActivityLog`], which the owner sees, and the authentication log |
 //! | `privileges` | whether a session is still valid, and which factors it has verified |
+//! | `session_ending` | why a change has ended a session |
 //! | `addresses`, `names`, `user_names` | an account's addresses, the names that people choose, and free user names |
 //! | `unique`, `rebuild` | the indexes of values that only one account can have, and their repair after a restore |
 //! | `issuers` | whether the admin who issued an invitation or a recovery link still backs it |
@@ -39,6 +40,7 @@ mod rebuild;
 pub mod records;
 mod repository;
 mod role_alerts;
+mod session_ending;
 pub mod tables;
 mod unique;
 pub mod user_names;
@@ -65,3 +67,4 @@ pub(crate) use privileges::{check_session, is_superseded};
 pub use rebuild::rebuild_derived;
 pub use records::{last_seen, last_written};
 pub use repository::{FoundAccount, UserRepository};
+pub use session_ending::SessionEnding;

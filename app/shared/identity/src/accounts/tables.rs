@@ -9,7 +9,9 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{self, KIB, RecordKey};
-use postern_core::model::{ActivityCategory, Event, FactorKind, Network, Timestamp, User, UserId, UserName};
+use postern_core::model::{
+    ActivityCategory, Event, FactorKind, Network, SessionHandle, Timestamp, User, UserId, UserName,
+};
 use postern_core::port::Key;
 use postern_core::rules::settling::ClockReading;
 use postern_core::seal::LookupKey;
@@ -18,6 +20,7 @@ use super::records::{
     AddressEntry, CredentialEntry, EmailRecord, FollowUp, GrantIndex, InvitationTicket, RecoveryTicket, SetupLink,
     WaitingNotices,
 };
+use super::session_ending::SessionEnding;
 use crate::people::tables::DERIVED;
 use crate::unused::UnusedPeriod;
 
@@ -60,6 +63,12 @@ pub fn grant_index(id: UserId) -> RecordKey<GrantIndex> {
 pub(super) fn last_email(id: UserId) -> RecordKey<EmailRecord> {
     // The size limit leaves room for an address and for 300 characters of a mail server's reply.
     RecordKey::new(slot(id), "last-email", 2 * KIB)
+}
+
+/// Why a session was ended. It is written in the same commit as the account, and kept until the session would have
+/// timed out.
+pub(crate) fn session_ending(session: SessionHandle) -> RecordKey<SessionEnding> {
+    RecordKey::new(Key::unbacked_slot(session), "ending", KIB)
 }
 
 /// The counter of a user's attempts with one kind of factor.

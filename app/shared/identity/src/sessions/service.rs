@@ -19,7 +19,7 @@ use super::state::SessionState;
 use super::tables::returning_browser_sessions;
 use super::{browser_id, cleanup};
 use crate::accounts::{
-    AccountEditor, AccountPolicy, AuthEvent, UserRepository, check_session, is_superseded, log, tables,
+    AccountEditor, AccountPolicy, AuthEvent, SessionEnding, UserRepository, check_session, is_superseded, log, tables,
 };
 use crate::audit::AuditLog;
 use crate::backend::Backend;
@@ -198,6 +198,19 @@ impl SessionService {
         let user = self.repository.load_or_default(context.session.user, now).await?;
         let is_recent = user.last_proof_at(context.session.handle).is_some_and(|at| now < at + period);
         Ok(is_recent && is_superseded(context, &user))
+    }
+
+    /// Returns why a signed-in session is no longer valid, or `None` if no change to its account has ended it.
+    ///
+    /// # Errors
+    /// Fails if the account is unreadable.
+    pub async fn ending(&self, session: &Session) -> Result<Option<SessionEnding>, InternalError> {
+        let now = self.backend.now();
+        match self.repository.load(session.user, now).await? {
+            None => Ok(Some(SessionEnding::Deleted)),
+            Some((user, _)) if user.is_disabled_or_ended(now) => Ok(Some(SessionEnding::Disabled)),
+            Some(_) => InternalError::skip_unreadable(self.backend.get(&tables::session_ending(session.handle)).await),
+        }
     }
 
     /// Ends the session at the user's request, and with it the OpenID Connect grants of this browser. For a visitor,

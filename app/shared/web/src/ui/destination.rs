@@ -22,6 +22,11 @@ pub enum Destination {
 }
 
 impl Destination {
+    /// Returns the destination for a page and its URL-encoded query, which may be empty.
+    pub(super) fn of_page(page: Page, query: &str) -> Self {
+        if query.is_empty() { Self::Page(page) } else { Self::PageWithQuery(page, query.to_owned()) }
+    }
+
     /// Returns the portal page to continue on.
     pub const fn page(&self) -> Page {
         match self {

@@ -154,8 +154,6 @@ pub fn sign_in_first(site: &Site, page: Page, query: &str) -> Reply {
 }
 
 pub(super) fn sign_in_url(site: &Site, page: Page, query: &str) -> String {
-    let destination =
-        if query.is_empty() { Destination::Page(page) } else { Destination::PageWithQuery(page, query.to_owned()) };
-    let address = ReturnAddress::new(site, destination);
+    let address = ReturnAddress::new(site, Destination::of_page(page, query));
     address.map_or_else(|_| Page::SIGN_IN.to_string(), |address| address.append_to(Page::SIGN_IN.path()))
 }

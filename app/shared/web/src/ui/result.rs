@@ -6,6 +6,7 @@ use axum::extract::rejection::{ExtensionRejection, PathRejection};
 use leptos::prelude::{FromServerFnError, ServerFnErrorErr};
 use leptos::server_fn::codec::JsonEncoding;
 use postern_core::engine::{InternalError, UseCaseError};
+use postern_identity::accounts::SessionEnding;
 use serde::{Deserialize, Serialize};
 
 use crate::session::NoSession;
@@ -19,8 +20,10 @@ pub enum UiError {
     BadRequest,
     /// The browser has no session, or the session of a visitor has expired.
     SessionExpired,
-    /// The session of an account has expired or was revoked.
+    /// The session of an account is over, and no other reason is known than its timeouts.
     SignedOut,
+    /// The session of an account was ended from outside.
+    Revoked(SessionEnding),
     /// The user has to do something else first, such as signing in, at this URL.
     Redirect(String),
     /// A use case has refused the request. A form shows the reason on its page.

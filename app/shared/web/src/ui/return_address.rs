@@ -41,6 +41,18 @@ impl ReturnAddress {
         Some(Self { destination, token })
     }
 
+    /// Makes a sign-in continue at `target`, the path and query of a page, unless the request has a return address
+    /// already. Does nothing for a form's path, and if the sign-in leads to the page anyway or takes its place.
+    pub(super) fn lead_back_to(site: &Site, target: &str) {
+        let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        if Self::current().is_none()
+            && let Some(page) = Page::find(path).filter(|page| ![Page::ACCOUNT, Page::STEP_UP].contains(page))
+            && let Ok(address) = Self::new(site, Destination::of_page(page, query))
+        {
+            address.set_current();
+        }
+    }
+
     /// Returns the current request's return address, if it has one.
     pub fn current() -> Option<Self> {
         use_context()

@@ -59,7 +59,8 @@ impl Visitor {
             Err(NoSession::Failed(UseCaseError::Refused(Refusal::StepUp { .. }))) => {
                 return Err(UiError::Redirect(Page::find(parts.uri.path()).unwrap_or(Page::STEP_UP).to_string()));
             }
-            session => Self::from_session(session?),
+            Err(reason) => return Err(Box::pin(explain_no_session(parts, reason)).await?),
+            Ok(session) => Self::from_session(session),
         };
         if parts.method.is_safe()
             && NonceCookie::FLASH.read(visitor.site.is_https()).is_some()
@@ -293,6 +294,17 @@ impl Visitor {
     fn continue_as(&self, context: SessionContext) -> Self {
         Self::from_session(ActiveSession { context, control: self.control.clone(), state: None })
     }
+}
+
+/// Returns the error for a request without a session. If a change to the account has ended the session, it says which.
+pub(super) async fn explain_no_session(parts: &Parts, reason: NoSession) -> Result<UiError, InternalError> {
+    if matches!(reason, NoSession::SignedOut)
+        && let Some(context) = SessionControl::extract(parts).await?.context()
+        && let Some(ending) = site().sessions.ending(&context.session).await?
+    {
+        return Ok(UiError::Revoked(ending));
+    }
+    Ok(reason.into())
 }
 
 /// If the response is a redirect with a flash message, stores the message for the next page. It goes into the request's

@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
 use postern_core::rules::{SESSION_LIFETIME, SessionTimeouts};
+use postern_identity::accounts::SessionEnding;
 use postern_identity::i18n::{Message, SLOT, time};
 use postern_identity::import::MAX_FILE_MIB;
 
@@ -40,8 +41,10 @@ pub enum ErrorPage {
     PageTooOld,
     /// An anonymous session has expired.
     SessionExpired,
-    /// A signed-in session has expired or was revoked.
+    /// A signed-in session is over, and no other reason is known than its timeouts.
     SignedOut,
+    /// A signed-in session was ended from outside.
+    Revoked(SessionEnding),
     /// The user ended the session.
     Ended,
     /// The client has sent too many requests (RFC 6585 §4).
@@ -96,6 +99,7 @@ impl ErrorPage {
                 }
                 message
             }
+            Self::Revoked(ending) => Message::new(t!("error-signed-out"), explain_ending(*ending)),
             Self::Ended => message!("error-ended"),
             Self::RateLimited { .. } | Self::TooManySessions { .. } => message!("error-rate-limited"),
             Self::InternalError { .. } => message!("error-internal"),
@@ -107,7 +111,7 @@ impl ErrorPage {
 
     const fn icon(&self) -> IconName {
         match self {
-            Self::SessionExpired | Self::SignedOut | Self::Ended => IconName::Lock,
+            Self::SessionExpired | Self::SignedOut | Self::Revoked(_) | Self::Ended => IconName::Lock,
             _ => IconName::Alert,
         }
     }
@@ -126,9 +130,10 @@ impl ErrorPage {
     /// leads.
     pub fn reply(&self, status: StatusCode, site: &Site, target: &str) -> Reply {
         let query = target.split_once('?').map_or("", |(_, query)| query);
+        let back = ReturnAddress::current().filter(|_| matches!(self, Self::SignedOut | Self::Revoked(_)));
         let timeouts = site.session_timeouts();
         let view = || {
-            if let Some(address) = ReturnAddress::from_query(site, query) {
+            if let Some(address) = ReturnAddress::from_query(site, query).or(back) {
                 address.set_current();
             }
             self.view(target, site.support.as_deref(), timeouts)
@@ -173,7 +178,7 @@ impl ErrorPage {
         };
         match self {
             Self::SessionExpired | Self::Ended => begin(t!("error-begin"), Vec::new()),
-            Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in".into(), String::new())]),
+            Self::SignedOut | Self::Revoked(_) => begin(t!("error-sign-in"), vec![("sign-in".into(), String::new())]),
             Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Closed | Self::Overloaded { .. } => {
                 link(t!("error-try-again"), target)
             }
@@ -194,6 +199,19 @@ impl ErrorPage {
     }
 }
 
+fn explain_ending(ending: SessionEnding) -> String {
+    match ending {
+        SessionEnding::FactorAdded => t!("error-signed-out", "factor-added"),
+        SessionEnding::FactorRemoved => t!("error-signed-out", "factor-removed"),
+        SessionEnding::AddressChanged => t!("error-signed-out", "address-changed"),
+        SessionEnding::SignedOut => t!("error-signed-out", "elsewhere"),
+        SessionEnding::Secured => t!("error-signed-out", "secured"),
+        SessionEnding::Admin => t!("error-signed-out", "admin"),
+        SessionEnding::Disabled => t!("error-signed-out", "disabled"),
+        SessionEnding::Deleted => t!("error-signed-out", "deleted"),
+    }
+}
+
 /// Turns an error into an error page or a redirect. A refusal is the exception: it is attached to the response as an
 /// extension, so that the form's route or a layer around the page can explain it to the user.
 impl IntoResponse for UiError {
@@ -202,10 +220,15 @@ impl IntoResponse for UiError {
         let uri = with_context(|parts: &Parts| parts.uri.clone()).expect("a request");
         let target = path::target(&uri);
 
+        if matches!(self, Self::SignedOut | Self::Revoked(_) | Self::Refused(FormRefusal::Shared(Refusal::NoSession))) {
+            ReturnAddress::lead_back_to(&site, target);
+        }
+
         let reply = match self {
             Self::BadRequest => ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, &site, target),
             Self::SessionExpired => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, &site, target),
             Self::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, &site, target),
+            Self::Revoked(ending) => ErrorPage::Revoked(ending).reply(StatusCode::UNAUTHORIZED, &site, target),
             Self::Redirect(url) => return Redirect::to(&url).into_response(),
             // Show this refusal as an error page, because there is no session in which to store a flash message.
             Self::Refused(FormRefusal::Shared(refusal @ Refusal::TooManySessions { .. })) => {

@@ -37,7 +37,7 @@ use crate::ui::browser_nonce::NonceCookie;
 use crate::ui::flash::{FormAgain, FormRefusal, NextPage};
 use crate::ui::path::Page;
 use crate::ui::step_up::pending::{Confirmation, PendingStepUp, shown_nonce};
-use crate::ui::visitor::{Visitor, store_flash};
+use crate::ui::visitor::{Visitor, explain_no_session, store_flash};
 use crate::ui::{ActionSummary, FormBody, ReturnAddress, UiError, UiResult, keep_opener, site};
 
 /// The paths of the forms that take a file. An axum `Router` cannot carry this list, so mounting a form adds to it.
@@ -282,9 +282,14 @@ impl FormOptions {
         let Some(options) = &self.page else { return Ok(call_server_fn(self.declared_path, body).await) };
         let visitor = match Visitor::current() {
             Some(visitor) => visitor,
-            None => {
-                Visitor::from_session(ActiveSession::extract_even_if_remembered(parts, options.session).boxed().await?)
-            }
+            None => match ActiveSession::extract_even_if_remembered(parts, options.session).boxed().await {
+                Ok(session) => Visitor::from_session(session),
+                Err(reason) => {
+                    let query = options.refused_form(&self.path, &body).query;
+                    ReturnAddress::lead_back_to(&site(), &options.page.with_query(&query));
+                    return Err(explain_no_session(parts, reason).boxed().await?);
+                }
+            },
         };
         provide_context(FormBody(body.clone()));
 
