@@ -185,7 +185,7 @@ export const GERMAN: Record<string, string | RegExp> = {
   "Use your passkey": "Passkey verwenden",
   "Vault secret": "Geheimcode des Tresors",
   "Verify again": "Erneut prüfen",
-  "We sent a code a moment ago.": "Wir haben gerade erst einen Code gesendet.",
+  "Wait a moment before you request another code.": "Warten Sie kurz, bevor Sie einen weiteren Code anfordern.",
   "What the account is for": "Wofür das Konto ist",
   "You are signed in": "Sie sind angemeldet",
   "You can now open this vault offline.": "Sie können diesen Tresor jetzt offline öffnen.",

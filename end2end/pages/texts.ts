@@ -21,7 +21,7 @@ export const texts = {
   notAnEmailCode: "That is not a code from the email.",
   wrongCode: "That code is not correct.",
   accepted: "Code accepted.",
-  sentAMomentAgo: "We sent a code a moment ago.",
+  sentAMomentAgo: "Wait a moment before you request another code.",
   sendNow: "You can request a new code now.",
   sentAnew: "We sent a new code.",
   codeUsedElsewhere: "This code has already been used.",

@@ -171,7 +171,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await changeAddress.requestCode("grace@example.org");
     await checkpoint("address-sent");
     await visitor.emailCode.resend();
-    await changeAddress.expectMessage("We sent a code a moment ago.");
+    await changeAddress.expectMessage("Wait a moment before you request another code.");
     await checkpoint("address-too-soon");
     await changeAddress.type("000");
     await checkpoint("address-code-malformed");

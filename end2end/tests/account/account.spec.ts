@@ -77,7 +77,7 @@ test.describe("without scripts", () => {
       "This is your last second factor.",
       "anyone who can read your mailbox can sign in",
     );
-    await expect(removeFactor.page.getByText("you must sign in again")).toHaveCount(0);
+    await expect(removeFactor.page.getByText("you may have to sign in again")).toHaveCount(0);
     await removeFactor.confirm();
     await account.expectMessage("The method “Authenticator app” has been removed.");
     await account.expectSignedInWith("email only");

@@ -95,6 +95,9 @@ impl InsufficientProof {
             Self::TooWeak => paragraph(t!("step-up-needs-stronger")),
             Self::EachChange => paragraph(t!("step-up-needs-each")),
             Self::HasChanged => view! { <Note note=NoteView::wait(message!("step-up-has-changed")) /> }.into_any(),
+            Self::TooOld if form.page.opens_application() => {
+                paragraph(t!("step-up-needs-newer", "application", name = form.echoed("host").unwrap_or_default()))
+            }
             Self::TooOld => paragraph(t!("step-up-needs-newer")),
         }
     }

@@ -110,7 +110,7 @@ async fn report_page_names_a_recovery_code() {
 
     let page = open_report(&mut app.browser(), &emailed_link(&app, ADA, "recovery code was used").await).await;
 
-    assert_eq!(page.texts("dd strong"), ["Used a recovery code"]);
+    assert_eq!(page.texts("dd strong"), ["A recovery code was used"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -151,6 +151,7 @@ async fn mail_outage_notice_does_not_reveal_whether_a_code_was_sent() {
     let (_, with_code) = submit_address(&app, ADA).await;
     let (_, without_code) = submit_address(&app, withheld).await;
     assert!(with_code.text().contains("Emails are delayed."), "{}", with_code.text());
+    assert!(!with_code.text().contains("We sent"), "{}", with_code.text());
     assert_eq!(observable_parts(&with_code, ADA), observable_parts(&without_code, withheld));
 }
 

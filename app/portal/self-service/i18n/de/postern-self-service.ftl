@@ -213,6 +213,7 @@ security-session = Sie sind nur mit einem Code per E-Mail angemeldet.
     .code = Sie sind mit E-Mail und einem Code aus Ihrer App oder von Ihrem Token angemeldet.
     .recovery-code = Sie sind mit E-Mail und einem Wiederherstellungscode angemeldet.
     .remembered = Sie sind angemeldet geblieben. Bei sensiblen Änderungen und Anwendungen müssen Sie eine Methode bestätigen.
+    .code-after-passkey = Sie haben sich mit einem Passkey angemeldet und Ihre Identität zuletzt mit einem Code bestätigt.
 security-passkey = Passkey
 security-second-factor = Zweiter Faktor
 security-needs-approval = Wartet auf Freigabe
@@ -383,11 +384,10 @@ remove-factor-is-last = Das ist Ihr letzter zweiter Faktor.
     .text = Ohne ihn kann sich jeder in Ihrem Konto anmelden, der Ihre E-Mails lesen kann.
 remove-factor-opens-vault = „{ $name }“ öffnet einen Tresor.
     .text = Nach dem Entfernen brauchen Sie einen anderen Passkey, der den Tresor entsperrt, oder den Geheimcode des Tresors. Haben Sie keines von beiden, verlieren Sie den Tresor. Exportieren Sie ihn im Zweifel zuerst. Ein Browser, der den Tresor schon mit diesem Passkey entsperrt hat, kann das weiterhin, bis Sie sich dort abmelden.
-remove-factor-opened-this = Sie haben sich mit dieser Methode angemeldet und müssen sich danach neu anmelden.
+remove-factor-opened-this = Die Anmeldung dieses Browsers beruht auf dieser Methode. Sie müssen sich daher möglicherweise neu anmelden.
 
 ## “This wasn’t me” reports
 
-report-unnamed-factor = Anmeldemethode
 report-earlier = Gehören diese Methoden Ihnen?
     .intro = Diese Anmeldemethoden wurden in den 7 Tagen vor unserer E-Mail hinzugefügt. Hat jemand anderes eine davon hinzugefügt, kann er sich damit anmelden, bis Sie sie melden.
     .question = Wählen Sie die früheste, die Sie nicht hinzugefügt haben.

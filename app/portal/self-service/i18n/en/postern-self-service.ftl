@@ -213,6 +213,7 @@ security-session = You signed in with an email code only.
     .code = You are signed in with email and a code from your app or token.
     .recovery-code = You are signed in with email and a recovery code.
     .remembered = You have stayed signed in. Sensitive changes and applications will ask you to verify a method.
+    .code-after-passkey = You signed in with a passkey, and last confirmed it’s you with a code.
 security-passkey = Passkey
 security-second-factor = Second factor
 security-needs-approval = Waiting for approval
@@ -383,11 +384,10 @@ remove-factor-is-last = This is your last second factor.
     .text = Without it, anyone who can read your mailbox can sign in to your account.
 remove-factor-opens-vault = “{ $name }” opens a vault.
     .text = After you remove this passkey, you will need another passkey that unlocks the vault, or the vault secret. If you have neither, you will lose the vault, so export it first if in doubt. Browsers that have already unlocked the vault with this passkey can keep unlocking it until you sign out of them.
-remove-factor-opened-this = You signed in with this method, so you must sign in again.
+remove-factor-opened-this = This browser’s sign-in relies on this method, so you may have to sign in again.
 
 ## “This wasn’t me” reports
 
-report-unnamed-factor = a sign-in method
 report-earlier = Are these methods yours?
     .intro = These sign-in methods were added in the 7 days before we sent the email. If someone else added one, they can sign in with it until you report it.
     .question = Select the earliest one that you did not add.

@@ -213,6 +213,7 @@ security-session = Connexion par un simple code par e-mail.
     .code = Connexion par e-mail et code de votre application ou de votre jeton.
     .recovery-code = Connexion par e-mail et code de récupération.
     .remembered = Votre session est restée ouverte. Les modifications et les applications sensibles vous demanderont de confirmer une méthode.
+    .code-after-passkey = Connexion par clé d’accès, confirmée depuis par un code.
 security-passkey = Clé d’accès
 security-second-factor = Second facteur
 security-needs-approval = En attente d’approbation
@@ -383,11 +384,10 @@ remove-factor-is-last = C’est votre dernier second facteur.
     .text = Sans lui, quiconque a accès à votre messagerie peut se connecter à votre compte.
 remove-factor-opens-vault = « { $name } » ouvre un coffre.
     .text = Après la suppression, il vous faudra une autre clé d’accès qui déverrouille le coffre, ou le code secret du coffre. Sans l’un ni l’autre, vous perdrez le coffre. En cas de doute, exportez-le d’abord. Un navigateur qui a déjà déverrouillé le coffre avec cette clé d’accès pourra continuer à le faire jusqu’à ce que vous vous y déconnectiez.
-remove-factor-opened-this = Vous avez ouvert cette session avec cette méthode. Vous devrez donc vous reconnecter.
+remove-factor-opened-this = La session de ce navigateur repose sur cette méthode. Vous devrez peut-être vous reconnecter.
 
 ## “This wasn’t me” reports
 
-report-unnamed-factor = une méthode de connexion
 report-earlier = Ces méthodes sont-elles à vous ?
     .intro = Ces méthodes de connexion ont été ajoutées dans les 7 jours précédant notre e-mail. Si une autre personne en a ajouté une, elle peut l’utiliser tant que vous ne l’avez pas signalée.
     .question = Sélectionnez la plus ancienne que vous n’avez pas ajoutée.

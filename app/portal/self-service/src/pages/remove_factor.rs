@@ -37,9 +37,8 @@ async fn load_page(me: SignedIn) -> UiResult {
         _ => None,
     };
     let warnings: Vec<_> = vault_warning(record).into_iter().chain(warning).collect();
-    // Warn that the removal will end this session if the factor is the only second factor that the session has
-    // verified, and the account will still require one. If an email code is enough afterwards, the session continues.
-    let ends_session = required > FactorLevel::Mail && state.relies_only_on(id);
+    let (mut after, handle) = (state.user().clone(), state.session.handle);
+    let ends_session = assurance::remove_as_owner(&mut after, id, handle).is_ok() && after.session(handle).is_none();
     let name = record.name.clone();
     let label = catalog().label(&record.kind);
     let history = history(record, state.now);

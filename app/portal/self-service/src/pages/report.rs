@@ -4,9 +4,8 @@ use postern_core::engine::{Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::typed_text::defang;
 use postern_core::model::{ChangeNumber, SessionContext};
-use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects};
+use postern_identity::email::{EarlierFactor, FactorSummary, ReportEffects, notification_title};
 use postern_identity::i18n::time;
-use postern_web::ui::activity::describe_event;
 use postern_web::ui::link::{self, PasteWithoutScript};
 use postern_web::ui::prelude::*;
 use postern_web::ui::{Destination, ReturnAddress};
@@ -201,7 +200,7 @@ fn start_choices(earlier: &[EarlierFactor], ticket: String) -> AnyView {
 fn confirmation(details: ReportLinkDetails, ticket: String, start: Option<ChangeNumber>) -> AnyView {
     let ReportLinkDetails { kind, at, network, effects, suspends_last_key } = details;
     let needs_approval = suspends_last_key && !effects.needs_recovery;
-    let event = describe_event(kind, &t!("report-unnamed-factor"));
+    let event = notification_title(kind);
     let mut hidden = vec![(field!(Report.ticket), ticket)];
     hidden.extend(start.map(|start| (field!(Report.start), start.to_string())));
 

@@ -25,6 +25,7 @@ email-code-sent-heading = Prüfen Sie Ihre E-Mails
     .held = Fragen Sie nach Ihrem Code
 email-code-sent-to = Wir haben einen Code gesendet an { $address }
     .held = Dieses Portal sendet keine E-Mails. Fragen Sie { $contact } nach dem Code für { $address }
+    .delayed = Wir senden so bald wie möglich einen Code an { $address }
 email-code-change = Ändern
     .label = E-Mail-Adresse ändern
 email-code-code = { $digits }-stelliger Code
@@ -206,7 +207,7 @@ webauthn-browser-elsewhere = Unter dieser Adresse funktionieren Passkeys nicht.
 webauthn-insecure-origin = Unter dieser Adresse erlauben Browser keine Passkeys.
     .text = Passkeys brauchen eine https-Adresse mit einem Domainnamen oder localhost.
 webauthn-browser-unsupported = Dieser Browser unterstützt den Passkey nicht.
-    .text = Verwenden Sie einen neueren Browser oder eine andere Methode.
+    .text = Verwenden Sie einen Browser wie Safari oder Chrome oder eine andere Methode.
 webauthn-challenge-unsupported = Dieser Browser kann Ihren Passkey nicht verwenden.
     .others = Verwenden Sie eine der Methoden unten. Sie können sich auch in einem anderen Browser anmelden und eine Authenticator-App hinzufügen, die dann auch hier funktioniert.
     .sign-in = In diesem Browser brauchen Sie einen Wiederherstellungscode oder eine Authenticator-App. Melden Sie sich in einem anderen Browser an, etwa Safari oder Chrome, und fügen Sie Ihrem Konto eines von beiden hinzu. Laden Sie dann diese Seite neu.
@@ -381,6 +382,7 @@ step-up-needs-each = Für eine solche Änderung brauchen Sie jedes Mal Ihren Pas
 step-up-has-changed = Seit Sie diese Seite gesehen haben, hat sich etwas geändert. Deshalb wurde nichts gespeichert.
     .text = Prüfen Sie die Aktion oben und bestätigen Sie sie noch einmal.
 step-up-needs-newer = Ihre letzte Bestätigung liegt für diesen Schritt zu lange zurück. Bestätigen Sie Ihre Identität noch einmal.
+    .application = { $name } bittet Sie, Ihre Identität zu bestätigen.
 
 ## Admin console
 

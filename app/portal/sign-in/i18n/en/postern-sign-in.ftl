@@ -25,6 +25,7 @@ email-code-sent-heading = Check your email
     .held = Ask for your code
 email-code-sent-to = We sent a code to { $address }
     .held = This portal sends no emails. Ask { $contact } for the code that was created for { $address }
+    .delayed = As soon as we can, we will send a code to { $address }
 email-code-change = Change
     .label = Change email address
 email-code-code = { $digits }-digit code
@@ -206,7 +207,7 @@ webauthn-browser-elsewhere = Passkeys do not work at this address.
 webauthn-insecure-origin = Browsers allow no passkeys at this address.
     .text = Passkeys need an https address with a domain name, or localhost.
 webauthn-browser-unsupported = This browser does not support that passkey.
-    .text = Use a newer browser, or another method.
+    .text = Use a browser such as Safari or Chrome, or another method.
 webauthn-challenge-unsupported = This browser can’t use your passkey.
     .others = Use one of the methods below. You can also sign in from another browser and add an authenticator app, which will work in this browser too.
     .sign-in = In this browser, you need a recovery code or an authenticator app. Sign in with another browser, such as Safari or Chrome, and add one of the two to your account. Then reload this page.
@@ -381,6 +382,7 @@ step-up-needs-each = A change like this needs your passkey every time, even if y
 step-up-has-changed = Something has changed since you saw this page, so nothing was saved.
     .text = Check the action above, and confirm it again.
 step-up-needs-newer = Your last confirmation was too long ago for this step. Confirm it’s you again.
+    .application = { $name } asks you to confirm it’s you.
 
 ## Admin console
 

@@ -25,6 +25,7 @@ email-code-sent-heading = Consultez vos e-mails
     .held = Demandez votre code
 email-code-sent-to = Nous avons envoyé un code à { $address }
     .held = Ce portail n’envoie pas d’e-mails. Contactez { $contact } pour obtenir le code de { $address }
+    .delayed = Dès que possible, nous enverrons un code à { $address }
 email-code-change = Modifier
     .label = Modifier l’adresse e-mail
 email-code-code = Code à { $digits } chiffres
@@ -206,7 +207,7 @@ webauthn-browser-elsewhere = Les clés d’accès ne fonctionnent pas à cette a
 webauthn-insecure-origin = Les navigateurs refusent les clés d’accès à cette adresse.
     .text = Les clés d’accès nécessitent une adresse https avec un nom de domaine, ou localhost.
 webauthn-browser-unsupported = Ce navigateur ne prend pas en charge cette clé d’accès.
-    .text = Utilisez un navigateur plus récent ou une autre méthode.
+    .text = Utilisez un navigateur comme Safari ou Chrome, ou une autre méthode.
 webauthn-challenge-unsupported = Ce navigateur ne peut pas utiliser votre clé d’accès.
     .others = Utilisez l’une des méthodes ci-dessous. Une application d’authentification fonctionne aussi ici. Vous pouvez en ajouter une à votre compte dans un autre navigateur.
     .sign-in = Dans ce navigateur, il vous faut un code de récupération ou une application d’authentification. Connectez-vous dans un autre navigateur, comme Safari ou Chrome, et ajoutez l’un des deux à votre compte. Rechargez ensuite cette page.
@@ -381,6 +382,7 @@ step-up-needs-each = Une telle modification demande votre clé d’accès à cha
 step-up-has-changed = Quelque chose a changé depuis que vous avez vu cette page, et rien n’a donc été enregistré.
     .text = Vérifiez l’action ci-dessus, puis confirmez-la de nouveau.
 step-up-needs-newer = Votre dernière confirmation est trop ancienne pour cette étape. Confirmez à nouveau votre identité.
+    .application = { $name } vous demande de confirmer votre identité.
 
 ## Admin console
 

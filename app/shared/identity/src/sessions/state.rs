@@ -5,8 +5,7 @@ use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::address_of;
 use postern_core::factor::{passkey, recovery_codes};
 use postern_core::model::{
-    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorLevel, FactorRecord, Refusal, Session, Timestamp,
-    User,
+    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorRecord, Refusal, Session, Timestamp, User,
 };
 use postern_core::rules::SessionTimeouts;
 use postern_core::rules::level::Level;
@@ -135,13 +134,6 @@ impl SessionState {
     /// has added.
     pub fn approval_code(&self, key: &FactorRecord) -> Option<String> {
         self.verified_at(key.id).and_then(|_| passkey::approval_code(key))
-    }
-
-    /// Returns whether `factor` is the only second factor that the session has verified.
-    pub fn relies_only_on(&self, factor: FactorId) -> bool {
-        let mut second_factors =
-            self.user.proofs(self.session.handle).iter().filter(|proof| proof.level > FactorLevel::Mail);
-        second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
     /// Returns when the session ends unless it is used again.

@@ -23,7 +23,7 @@ pub struct SiteData {
     pub(super) sessions: Arc<SessionService>,
     organisation: Option<SiteOrganisation>,
     pub(super) submissions: Submissions,
-    pub(super) is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
+    is_mail_up: Box<dyn Fn() -> bool + Send + Sync>,
     pub(super) prerendered: HtmlCache,
     /// Short-lived values that pages keep for a session.
     pub notes: Notes,
@@ -137,6 +137,11 @@ impl SiteData {
     /// Rewrites the portal's URLs in `text` to the origin that the browser used; see [`Backend::relocate`].
     pub fn relocate(&self, text: String) -> String {
         self.backend.relocate(text)
+    }
+
+    /// Returns whether the mail server is down. The answer is the same for every address.
+    pub fn is_mail_delayed(&self) -> bool {
+        !(self.is_mail_up)()
     }
 
     /// Returns whether the browser uses HTTPS; see [`Backend::is_https`].

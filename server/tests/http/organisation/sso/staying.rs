@@ -4,7 +4,9 @@ use postern_applications::ApplicationFields;
 use postern_core::model::Role;
 use postern_testing::Authenticator;
 use serde_json::json;
-use testkit::account::{ADA, Owner, codes_sent_to, emailed_link, forms, is_signed_in, open_report, wait_for_code};
+use testkit::account::{
+    ADA, Owner, SECURITY, codes_sent_to, emailed_link, factor_id, forms, is_signed_in, open_report, wait_for_code,
+};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
@@ -174,6 +176,7 @@ async fn alert_says_that_the_browser_stays_and_its_report_ends_the_session() {
 
     let mut ada = app.browser();
     let page = open_report(&mut ada, &link).await;
+    assert!(page.text().contains("Someone signed in from a new browser"), "{}", page.text());
     ada.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
 
     assert!(!is_signed_in(&thief, thief.session_id()).await);
@@ -226,4 +229,25 @@ async fn box_is_empty_for_whoever_begins_again() {
     let page = browser.submit(&page, forms::SEND, &[("address", "aad@example.org"), ("stay", "yes")]).await;
 
     assert!(!is_ticked(&browser.submit(&page, forms::SWITCH_EMAIL, &[]).await));
+}
+
+#[tokio::test]
+async fn pages_name_the_methods_that_this_browser_has_used() {
+    const SIGNS_OUT: &str = "you may have to sign in again";
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let mut key = Authenticator::new(1);
+    add_key(&mut owner.browser, &mut key).await;
+    let removal = format!("/account/remove?factor={}", factor_id(&mut owner.browser, "security-key").await);
+
+    let (mut browser, _) = sign_in_with_passkey(&app, &mut key, "yes").await;
+    assert!(browser.open(&removal).await.text().contains(SIGNS_OUT));
+    assert!(!owner.browser.open(&removal).await.text().contains(SIGNS_OUT));
+
+    app.advance(DAY);
+    browser.post_form(forms::STEP_UP, &[("code", &owner.next_code(&app))]).await;
+    let text = browser.open(SECURITY).await.text();
+    assert!(text.contains("You signed in with a passkey, and last confirmed it’s you with a code."), "{text}");
+    // A code counts only together with an email code, which this browser has never entered.
+    assert!(browser.open(&removal).await.text().contains(SIGNS_OUT));
 }

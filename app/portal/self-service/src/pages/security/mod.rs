@@ -91,6 +91,8 @@ pub enum SignInMethod {
     PasskeyAsSecondFactor,
     Code,
     RecoveryCode,
+    /// A code of either kind, in a session that signed in with a passkey.
+    CodeAfterPasskey,
     /// The session has verified nothing since the ordinary timeouts passed.
     Remembered,
     Email,
@@ -101,15 +103,16 @@ impl SignInMethod {
         let user = state.user();
         let proofs = user.proofs(state.session.handle);
         let current = proofs.iter().filter(|proof| !proof.is_remembered);
-        let mut verified = current.clone().filter_map(|proof| user.factor(proof.factor));
+        let mut verified = current.filter_map(|proof| user.factor(proof.factor));
+        let began_with_passkey = proofs.iter().any(|proof| proof.is_passkey_sign_in);
         if proofs.iter().any(|proof| proof.is_remembered)
             && verified.clone().all(|factor| factor.kind == email_code::KIND)
         {
             Self::Remembered
-        } else if current.clone().any(|proof| proof.is_passkey_sign_in) {
-            Self::Passkey
         } else if verified.clone().any(|factor| factor.kind == passkey::KIND) {
-            Self::PasskeyAsSecondFactor
+            if began_with_passkey { Self::Passkey } else { Self::PasskeyAsSecondFactor }
+        } else if began_with_passkey {
+            Self::CodeAfterPasskey
         } else if verified.clone().any(is_second_factor) {
             Self::Code
         } else if verified.any(|factor| factor.kind == recovery_codes::KIND) {
@@ -127,6 +130,7 @@ impl SignInMethod {
             Self::PasskeyAsSecondFactor => t!("security-session", "key"),
             Self::Code => t!("security-session", "code"),
             Self::RecoveryCode => t!("security-session", "recovery-code"),
+            Self::CodeAfterPasskey => t!("security-session", "code-after-passkey"),
             Self::Remembered => t!("security-session", "remembered"),
             Self::Email => t!("security-session"),
         }

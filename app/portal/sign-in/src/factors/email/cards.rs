@@ -34,7 +34,9 @@ impl SentCodeView {
     /// Builds the view state from the pending code and the last flash message.
     pub fn new(code: &SentCode<impl Display>, flash: &FlashMessage, now: Timestamp) -> Self {
         let info = match flash.outcome() {
-            Some(Outcome::CodeResent) if holds_emails() => Some(message!("email-code-new-code-held")),
+            Some(Outcome::CodeResent) if holds_emails() || is_mail_delayed() => {
+                Some(message!("email-code-new-code-held"))
+            }
             Some(Outcome::CodeResent) => Some(message!("email-code-new-code")),
             Some(Outcome::CodeSentIfKnown) => Some(message!("email-code-only-if-invited")),
             _ => None,
@@ -82,6 +84,8 @@ impl SentCodeView {
         let address = view! { <strong>{with_addresses(&self.address)}</strong> };
         let sentence = if holds_emails() {
             t!("email-code-sent-to", "held", contact = contact(), address = SLOT)
+        } else if is_mail_delayed() {
+            t!("email-code-sent-to", "delayed", address = SLOT)
         } else {
             t!("email-code-sent-to", address = SLOT)
         };
@@ -90,6 +94,10 @@ impl SentCodeView {
 
         view! { <div class="recipient"><p>{sentence}</p>" "{change}</div> }.into_any()
     }
+}
+
+fn is_mail_delayed() -> bool {
+    use_context::<Site>().is_some_and(|site| site.is_mail_delayed())
 }
 
 /// Returns the label of a button that requests an email code. Normally this is `usual`. A portal without a mail server

@@ -100,8 +100,9 @@ pub fn Note(
 /// particular email, because that would reveal which addresses have an account.
 #[component]
 pub fn EmailDelayNote() -> impl IntoView {
-    let is_delayed = use_context::<Site>().is_some_and(|site| !(site.is_mail_up)());
-    let note = is_delayed.then(|| NoteView::info(message!("email-delayed")));
+    let note = use_context::<Site>()
+        .is_some_and(|site| site.is_mail_delayed())
+        .then(|| NoteView::info(message!("email-delayed")));
     view! { <Note note /> }.into_any()
 }
 

@@ -165,6 +165,7 @@ mod basic {
 
                 let page = client.authorize(&mut owner.browser, &[parameter]).await;
                 page.page(200, "Confirm it’s you");
+                assert_eq!(page.texts("p.panel"), ["Wiki asks you to confirm it’s you."]);
 
                 let code = owner.next_code(&app);
                 let back = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
