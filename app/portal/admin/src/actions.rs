@@ -18,6 +18,7 @@ use crate::targets::AccountRef;
 /// A change to an account.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(example = json!({ "action": "unblock" }))]
 pub struct AccountOperation {
     pub action: AccountAction,
     /// The action's argument, if it takes one:
